@@ -17,6 +17,7 @@ import { evaluateSolution } from '../simulate-solution.ts';
 const harmless = [
   'announces-a-commit-as-a-follower',
   'counts-what-was-sent',
+  'drops-a-retry-of-its-own-last-entry',
   'follows-a-deposed-leader',
   'follows-a-deposed-leader-as-a-candidate',
   'gives-its-candidate-no-time',
@@ -30,8 +31,10 @@ const harmless = [
   'reads-the-last-1000-records',
   'records-a-vote-that-it-refused',
   'replicates-before-it-appends',
+  'resets-the-timer-for-an-old-heartbeat-of-its-leader',
   'resets-the-timer-for-an-old-request-of-its-candidate',
   'responds-as-a-follower',
+  'resumes-at-the-next-index-of-an-earlier-term',
   'retries-as-a-candidate',
   'retries-at-the-next-heartbeat',
   'runs-the-machine-that-it-knows',

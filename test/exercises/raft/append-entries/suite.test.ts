@@ -383,5 +383,20 @@ it(
     const long = Array.from({ length: longHistory }, (_, at) => payment(`Customer ${at + 1}`, 1));
     const first = request(1, long, { count: 1 });
     deliver(followerWith([]), first, request(1, long, { prevLogIndex: 1 }), first);
+
+    // The leader has committed only a part of its log, and each request arrives twice.
+    const log = [ana, ben, mia, tom];
+    for (const own of [[ana, ben], [ana, ben, cleo], log])
+      for (const prevLogIndex of [0, 1, 2])
+        for (let count = 0; prevLogIndex + count <= log.length; count++)
+          for (const leaderCommit of [1, 2, 3]) {
+            const sent = request(2, log, { prevLogIndex, count, leaderCommit });
+            deliver(followerWith(own, { votedFor: null, commitIndex: 1 }), sent, sent);
+          }
+
+    // The follower, or the sender, has missed several terms.
+    for (const currentTerm of [0, 1, 10])
+      for (const prevLogIndex of [0, 1])
+        deliver(followerWith([], { currentTerm, votedFor: null }), request(4, log, { prevLogIndex }));
   },
 );

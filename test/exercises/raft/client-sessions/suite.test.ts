@@ -1,4 +1,4 @@
-import { assertRequirement, clearHistory, manyCalls, recordStep } from '#suite';
+import { assertRequirement, clearHistory, manyCalls, recordStep, shortSequences } from '#suite';
 import { afterEach, assert, beforeEach, it, vi } from 'vitest';
 import { ClientSessions, type Result } from '#exercise/raft/client-sessions';
 
@@ -281,5 +281,60 @@ it(
       result,
       `${manyCalls} clients have registered since, but the table is only half full.`,
     );
+  },
+);
+
+it(
+  'follows the rules for other logs',
+  {
+    meta: {
+      hint: [
+        'Before the last entry, which sessions should be open, and what should each one have saved?',
+        'A session saves the `seq` and the result of its last executed payment, and the index of its latest entry. Only a registration opens or evicts one.',
+      ],
+    },
+  },
+  () => {
+    const names = ['Ana', 'Ben', 'Cleo', 'Dev', 'Eva', 'Finn'];
+    // A payment is a client's position in the order of registration, where -1 is the newest, and a `seq`.
+    const choices = ['register', [0, 2], [0, 10], [0, 1], [-1, 2]] as const;
+    for (const steps of shortSequences(choices, { maxLength: 4, maxPerLength: 50 })) {
+      const { register, apply, ids } = startCase(2);
+      let balance = 100;
+      /** The open sessions, the least recently used first. */
+      let open: { name: string; seq: number; result: string }[] = [];
+      // The last two payments show what the steps have left in the table.
+      for (const step of ['register', 'register', ...steps, [0, 2], [1, 2]] as const) {
+        if (step === 'register') {
+          const name = names[ids.size]!;
+          register(name);
+          open = [...open.slice(-1), { name, seq: 0, result: '' }];
+          continue;
+        }
+        const [name, seq] = [[...ids.keys()].at(step[0])!, step[1]];
+        const session = open.find((each) => each.name === name);
+        if (session) open = [...open.filter((each) => each !== session), session];
+        const isNew = session !== undefined && seq > session.seq;
+        const why = !session
+          ? 'That session should have been evicted.'
+          : isNew
+            ? 'It’s a new payment in an open session.'
+            : `That session is open, and its latest seq is ${session.seq}.`;
+        if (isNew) Object.assign(session, { seq, result: `paid, balance €${(balance -= 10)}` });
+        const expected = seq === session?.seq ? session.result : 'rejected';
+        const { result, count } = apply(name, seq, 10);
+        const requirement = !session ? 3 : result === 'rejected' && count === 0 && ids.size > 2 ? 2 : 1;
+        assertRequirement(
+          requirement,
+          count <= (isNew ? 1 : 0),
+          `${name}’s seq ${seq} caused an extra payment of €10. ${why}`,
+        );
+        assertRequirement(
+          requirement,
+          result === expected,
+          `${name}’s seq ${seq} got “${result}” instead of “${expected}”. ${why}`,
+        );
+      }
+    }
   },
 );

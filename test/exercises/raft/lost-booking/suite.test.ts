@@ -1,4 +1,4 @@
-import { dependentTest, failRequirement, recordStep } from '#suite';
+import { assertRequirement, clearHistory, dependentTest, failRequirement, recordStep } from '#suite';
 import { it } from 'vitest';
 import {
   advanceCommitIndex,
@@ -320,6 +320,46 @@ dependentTest(
           `${booking.passenger} is still waiting, although two servers have that booking from the current term.`,
           3,
         );
+    }
+  },
+);
+
+it(
+  'commits the right bookings in a longer log',
+  {
+    meta: {
+      hint: [
+        'Which is the last entry that the leader and one follower both have?',
+        'If that entry is from the current term, commit up to it. If you sort the indexes, pass `(a, b) => a - b`: `sort()` alone puts 10 before 9.',
+      ],
+    },
+  },
+  () => {
+    // The search above ends at three bookings, so its indexes have one digit.
+    for (const { older, commitIndex, matchIndex } of [
+      { older: 0, commitIndex: 8, matchIndex: [9, 2] },
+      { older: 0, commitIndex: 9, matchIndex: [9, 10] },
+      { older: 9, commitIndex: 0, matchIndex: [10, 0] },
+    ]) {
+      const log = Array.from({ length: 15 }, (_, at) => ({ index: at + 1, term: at < older ? 8 : 10 }));
+      const replicated = Math.max(...matchIndex);
+      clearHistory();
+      recordStep(
+        `The leader of term 10 has 15 bookings, and those from entry ${older + 1} on are from its term`,
+      );
+      recordStep(`Its \`commitIndex\` is ${commitIndex}, and \`matchIndex\` is [${matchIndex.join(', ')}]`);
+      const after = advanceCommitIndex({ currentTerm: 10, commitIndex, log, matchIndex });
+      recordStep(`\`advanceCommitIndex\` returns ${after}`);
+      assertRequirement(
+        3,
+        after >= replicated,
+        `The booking in entry ${replicated} isn’t confirmed, although two servers have it and it’s from the current term.`,
+      );
+      assertRequirement(
+        2,
+        after <= replicated,
+        `The booking in entry ${replicated + 1} is confirmed, although only the leader has it. The next election can lose it.`,
+      );
     }
   },
 );

@@ -1,4 +1,4 @@
-import { assertRequirement, clearHistory, failRequirement, recordStep } from '#suite';
+import { assertRequirement, clearHistory, failRequirement, recordStep, shortSequences } from '#suite';
 import { assert, expect, it } from 'vitest';
 import { nextConfiguration, type Entry } from '#exercise/raft/membership-change';
 
@@ -94,6 +94,27 @@ function createLeader(initial: string, { hasCommitted = true } = {}) {
       recordStep(`n1 wins term ${term}`);
       append('a no-op');
     },
+    /** A leader commits older entries only together with one of its own. */
+    commitNext() {
+      const next = log.find(({ index, term }) => index > commitIndex && term === currentTerm);
+      if (next) commit(next.index);
+    },
+    /** The leader must take a step if one is needed and allowed, and otherwise append nothing. */
+    stepOrWait(wanted: string) {
+      const isChanging = log.slice(commitIndex).some((entry) => entry.members);
+      const isNewLeader = log[commitIndex - 1]?.term !== currentTerm;
+      if (!isChanging && !isNewLeader && difference(members, namesOf(wanted)).length > 0) return step(wanted);
+      const next = ask(wanted);
+      if (!next) return;
+      const appends = `The leader appends ${list(next)}`;
+      assertRequirement(3, !isChanging, `${appends} before the change to ${list(members)} is committed.`);
+      assertRequirement(
+        4,
+        !isNewLeader,
+        `${appends} before it has committed any entry from term ${currentTerm}.`,
+      );
+      failRequirement(1, `${appends}, although the cluster already has the members that Lea wants.`);
+    },
     /** Commits each step, until the members are the wanted ones. */
     reach(wanted: string) {
       while (difference(members, namesOf(wanted)).length > 0) {
@@ -123,6 +144,9 @@ it(
     reach('n3 n1 n2');
     reach('n1 n2 n3 n10');
     reach('n10 n3 n1');
+    // The server to add or remove comes first, and its name is a part of another.
+    createLeader('n2 n1 n20').reach('n1 n20');
+    createLeader('n1 n20').reach('n2 n1 n20');
   },
 );
 
@@ -247,5 +271,30 @@ it(
     append('a sale');
     commit(6);
     step('n1 n2 n4 n5');
+  },
+);
+
+it(
+  'follows the rules for other logs',
+  {
+    meta: {
+      hint: [
+        'At the last call, which configuration is the latest? Is it committed, and is an entry from this term?',
+        'Return null until both are committed. Then add or remove one server in which that configuration differs from `wanted`, if there is one.',
+      ],
+    },
+  },
+  () => {
+    const choices = ['commit', 'sale', 'election', 'n4 n1 n2', 'n1 n2 n3'];
+    for (const steps of shortSequences(choices, { maxLength: 4, maxPerLength: 50 })) {
+      const { append, commitNext, elect, stepOrWait } = createLeader('n3 n1 n2');
+      let term = 1;
+      for (const step of [...steps, 'n1 n2', 'commit', 'n1 n2 n3']) {
+        if (step === 'commit') commitNext();
+        else if (step === 'sale') append('a sale');
+        else if (step === 'election') elect(++term);
+        else stepOrWait(step);
+      }
+    }
   },
 );

@@ -1,5 +1,5 @@
 import { failRequirement, longHistory, recordStep } from '#suite';
-import { it } from 'vitest';
+import { assert, it } from 'vitest';
 import { finishStep, type Entry, type PersistentState } from '#exercise/raft/persist-before-reply';
 
 /** A server whose entries have these terms. Entry n sells seat n. */
@@ -219,5 +219,45 @@ it(
     const long = Array.from({ length: longHistory }, () => 1);
     runStep(server(1, null, [1]), server(1, null, long));
     runStep(server(2, null, long), server(2, null, [1, ...long.slice(1).map(() => 2)]));
+
+    // The server has voted, and its terms look alike as text.
+    for (const old of [[1], [1, 1], [9]])
+      for (const term of [9, 11]) runStep(server(term, 'n1', old), server(11, 'n1', [11]));
+
+    // A retry is a new entry with the same term and command.
+    const sold = server(1, 'n1', [1]);
+    runStep(sold, { ...sold, log: [...sold.log, { term: 1, command: 'seat 1' }] });
+  },
+);
+
+it(
+  'only reads the two states',
+  {
+    meta: {
+      hint: [
+        'Which of your calls or assignments changes an argument?',
+        '`splice`, `shift`, `pop` and `reverse` change an array. `slice` returns a copy.',
+      ],
+    },
+  },
+  () => {
+    const ignore = () => {};
+    const disk = { writeTermAndVote: ignore, truncateFrom: ignore, append: ignore, fsync: ignore };
+    for (const terms of [
+      [1, 2],
+      [1, 2, 3],
+      [1, 3, 3],
+    ]) {
+      const createStates = () => ({ before: server(2, null, [1, 2]), after: server(3, 'n1', terms) });
+      const [given, original] = [createStates(), createStates()];
+      finishStep(given.before, given.after, disk, ignore);
+      for (const name of ['after', 'before'] as const) {
+        const [was, is] = [describeState(original[name]), describeState(given[name])];
+        assert(
+          is === was,
+          `Your code modified \`${name}\`, which belongs to the server. It had ${was}. Now it has ${is}.`,
+        );
+      }
+    }
   },
 );

@@ -1,4 +1,4 @@
-import { assertRequirement, clearHistory, recordStep } from '#suite';
+import { assertRequirement, clearHistory, recordStep, shortSequences } from '#suite';
 import { assert, it } from 'vitest';
 import { Server, type PreVote } from '#exercise/raft/pre-vote';
 
@@ -12,32 +12,39 @@ const serverNamed = (id: string, fields: Partial<Server> = {}, clusterSize = 3):
     fields,
   );
 
-const describeServer = ({ role, currentTerm, votedFor }: Server) =>
+type Standing = Pick<Server, 'role' | 'currentTerm' | 'votedFor'>;
+
+const describeServer = ({ role, currentTerm, votedFor }: Standing) =>
   `a ${role} in term ${currentTerm} that has voted for ${votedFor ?? 'nobody'}`;
 
 function timeOut(server: Server): PreVote {
   const { id, currentTerm, votedFor, log } = server;
   const request = server.onElectionTimeout();
   recordStep(`${id} times out, and sends a PreVote for term ${request.term}`);
-  assert(
+  assertRequirement(
+    1,
     server.currentTerm === currentTerm,
     `${id} moved to term ${server.currentTerm} without a majority. When it rejoins, that term deposes the leader.`,
   );
-  assert(
+  assertRequirement(
+    1,
     server.votedFor === votedFor,
     votedFor === null
       ? `${id}’s timeout set \`votedFor\` to ${server.votedFor}, so it can no longer vote for a real candidate in term ${currentTerm}.`
       : `${id} voted for ${votedFor} in term ${currentTerm}, but its timeout set \`votedFor\` to ${server.votedFor}, so that term can have two leaders.`,
   );
-  assert(
+  assertRequirement(
+    1,
     server.role === 'pre-candidate',
     `${id} is a ${server.role} after its timeout, instead of a pre-candidate.`,
   );
-  assert(
+  assertRequirement(
+    1,
     request.term === currentTerm + 1,
     `${id} asks about term ${request.term}, but would run in term ${currentTerm + 1}, so the replies tell it nothing.`,
   );
-  assert(
+  assertRequirement(
+    1,
     request.lastLogIndex === log.length && request.lastLogTerm === (log.at(-1)?.term ?? 0),
     `${id}’s request misstates its last entry, so the voters can’t tell whether it has Mia’s seat.`,
   );
@@ -45,9 +52,8 @@ function timeOut(server: Server): PreVote {
 }
 
 /** @param objection why the voter must reject the request, if it must */
-function ask(voter: Server, request: PreVote, now: number, objection?: string): void {
+function deliver(voter: Server, request: PreVote, now: number, objection?: string): void {
   const { id, currentTerm, lastHeartbeatAt } = voter;
-  clearHistory();
   const before = describeServer(voter);
   const { term, voteGranted } = voter.onPreVote({ ...request }, now);
   recordStep(
@@ -79,6 +85,12 @@ function ask(voter: Server, request: PreVote, now: number, objection?: string): 
       voteGranted,
       `${id} rejected a server that could win, although it has no leader. The sales can’t resume.`,
     );
+}
+
+/** Like `deliver`, for a case that has no earlier steps. */
+function ask(...args: Parameters<typeof deliver>): void {
+  clearHistory();
+  deliver(...args);
 }
 
 function reply(server: Server, from: string, voteGranted: boolean, term = 1): void {
@@ -168,6 +180,7 @@ it(
     ask(serverNamed('n2', { lastHeartbeatAt: 900 }), preVote(7), 950, 'it has just heard from the leader');
     ask(serverNamed('n2'), preVote(2), 151);
     ask(serverNamed('n2', { lastHeartbeatAt: -Infinity, log: [] }), preVote(2, []), 10);
+    ask(serverNamed('n1', { role: 'leader' }), preVote(7, [1, 1, 6]), 5000, 'it’s the leader itself');
   },
 );
 
@@ -303,5 +316,58 @@ it(
         `n3 has learned of term 5, but is ${describeServer(n3)}. It has to follow in term 5, with no vote, to take part in the next election.`,
       );
     }
+  },
+);
+
+it(
+  'the rules hold for other orders of events',
+  {
+    meta: {
+      hint: [
+        'Follow these steps through your code. Which fields does each one change, and which should it change?',
+        'A timeout starts the count over, and a PreVote changes nothing. For a reply, first adopt any term above `currentTerm`. Then count a grant, but only as a pre-candidate.',
+      ],
+    },
+  },
+  () => {
+    const choices = ['grant', 'rejection', 'newer term', 'timeout', 'heartbeat', 'PreVote'] as const;
+    for (const size of [3, 5])
+      for (const steps of shortSequences(choices, { maxLength: 4, maxPerLength: 36 })) {
+        const n3 = serverNamed('n3', {}, size);
+        recordStep(`n3 is ${describeServer(n3)}, in a cluster of ${size}`);
+        let expected: Standing = { role: 'follower', currentTerm: 1, votedFor: 'n1' };
+        let [now, heartbeatAt, askedIn, grants] = [0, 0, 1, 0];
+        // The last steps show whether the count is right, and whether the server can run again.
+        for (const step of ['timeout', ...steps, 'grant', 'timeout', 'grant'] as const) {
+          const term: number = expected.currentTerm;
+          if (step === 'timeout') {
+            [now, askedIn, grants, expected.role] = [now + 300, term, 1, 'pre-candidate'];
+            timeOut(n3);
+          } else if (step === 'heartbeat') {
+            n3.role = expected.role = 'follower';
+            n3.lastHeartbeatAt = heartbeatAt = now;
+            recordStep(`At ${now} ms, n3 gets a heartbeat, and follows its sender`);
+          } else if (step === 'PreVote') {
+            deliver(
+              n3,
+              preVote(term + 1, [1, 1, 1]),
+              now,
+              now === heartbeatAt ? 'it has just heard from the leader' : undefined,
+            );
+          } else if (step === 'grant') {
+            reply(n3, size === 5 && grants === 2 ? 'n4' : 'n2', true, askedIn);
+            if (++grants > size / 2 && expected.role === 'pre-candidate')
+              expected = { role: 'candidate', currentTerm: term + 1, votedFor: 'n3' };
+          } else {
+            if (step === 'newer term') expected = { role: 'follower', currentTerm: term + 1, votedFor: null };
+            reply(n3, 'n1', false, expected.currentTerm);
+          }
+          assertRequirement(
+            step === 'newer term' ? 4 : 3,
+            describeServer(n3) === describeServer(expected),
+            `n3 should now be ${describeServer(expected)}, but it’s ${describeServer(n3)}.`,
+          );
+        }
+      }
   },
 );

@@ -10,6 +10,7 @@ import {
   recordStep,
   rerunSeedHint,
   seeds,
+  shortSequences,
 } from '#suite';
 import { assert, describe, it, type TestContext } from 'vitest';
 import { applyCommitted, createRaftNode, onClientRequest, raftNode } from '#exercise/raft/raft-node';
@@ -22,10 +23,10 @@ function createLeader(change: Partial<Server> = {}): Server {
   return server;
 }
 
-function send(server: Server, command: string, seq = 1) {
-  recordStep(`Ben sends “${command}” to n1, a ${server.role}`);
+function send(server: Server, command: string, seq = 1, clientId = 'Ben') {
+  recordStep(`${clientId} sends “${command}” to n1, a ${server.role}`);
   const { io, calls } = createFakeIo(recordStep);
-  onClientRequest(server, io, { clientId: 'Ben', seq, command });
+  onClientRequest(server, io, { clientId, seq, command });
   return calls;
 }
 
@@ -189,7 +190,8 @@ it(
     recordStep('Entry 3 is Ana’s retry of entry 2');
     const log = [first!, second!, second!];
     const { responses } = commit(createLeader({ log: [...log] }), 3);
-    const told = list(responses.map(({ clientId, seq, text }) => `${clientId} ${seq}: ${text}`));
+    // The task sets no order for the responses.
+    const told = list(responses.map(({ clientId, seq, text }) => `${clientId} ${seq}: ${text}`).sort());
     const expected = list([1, 2, 2].map((seq) => `Ana ${seq}: result of add x ${seq}`));
     assert(
       told === expected,
@@ -502,3 +504,85 @@ describe('a cluster', () => {
     checkCluster,
   );
 });
+
+it(
+  'treats retries and reads like other requests, in short sequences of requests and commits',
+  {
+    meta: {
+      hint: 'Does your code look at what a request says, or at what else is in the log? Treat all requests alike: only `server.role` decides whether to append or redirect, and whether to respond.',
+    },
+  },
+  () => {
+    // Sending one of these again is a retry.
+    const requests = [
+      { clientId: 'Ben', seq: 1, command: 'add x 5' },
+      { clientId: 'Cleo', seq: 1, command: 'add x 5' },
+      { clientId: 'Ana', seq: 1, command: 'get x' },
+    ];
+    for (const steps of shortSequences([...requests, 'commit', 'deposed'] as const, {
+      maxLength: 3,
+      maxPerLength: 125,
+    })) {
+      const server = createLeader();
+      const pending: typeof requests = [];
+      let isLeader = true;
+      for (const step of [...steps, 'commit'] as const) {
+        const { length } = server.log;
+        Object.assign(server, { lastLogIndex: length, lastLogTerm: server.log.at(-1)?.term ?? 0 });
+        if (step === 'deposed') {
+          recordStep('n1 follows n3 in term 4');
+          Object.assign(server, { role: 'follower', leader: 'n3', currentTerm: 4 });
+          isLeader = false;
+        } else if (step !== 'commit') {
+          const { clientId, seq, command } = step;
+          const { appendEntries, responses, executed } = send(server, command, seq, clientId);
+          const told = list(responses.map(({ text }) => text));
+          assertRequirement(
+            3,
+            executed.length === 0,
+            `n1 executed ${list(executed)} when ${clientId}’s request arrived, although no new entry was committed.`,
+          );
+          if (isLeader) {
+            pending.push(step);
+            assertRequirement(
+              1,
+              server.log.length === length + 1 && server.log[length]?.command === serialize(step),
+              `n1’s log should now end with ${clientId}’s latest request, as entry ${length + 1}, but doesn’t. Every request gets its own entry, even a retry or a read.`,
+            );
+            for (const peer of server.peers)
+              assertRequirement(
+                1,
+                appendEntries.some(({ to }) => to === peer),
+                `${peer} was sent nothing, so ${clientId}’s request has to wait.`,
+              );
+          } else
+            assertRequirement(
+              2,
+              told === '“try n3”' && server.log.length === length && appendEntries.length === 0,
+              `n1 no longer leads, so it must redirect ${clientId} to n3, and do nothing else.`,
+            );
+        } else if (pending.length > 0) {
+          for (const peer of server.peers)
+            server.progress.set(peer, { nextIndex: length + 1, matchIndex: length });
+          const committed = pending.splice(0);
+          const { executed, responses } = commit(server, length);
+          const commands = list(committed.map(({ command }) => command));
+          assertRequirement(
+            3,
+            list(executed) === commands,
+            `n1 executed ${list(executed)}, but the newly committed entries are ${commands}.`,
+          );
+          // The order of responses to different clients doesn't matter.
+          const told = list(responses.map(({ clientId, text }) => `${clientId}: ${text}`).sort());
+          const results = committed.map(({ clientId, command }) => `${clientId}: result of ${command}`);
+          const expected = list(isLeader ? results.sort() : []);
+          assertRequirement(
+            4,
+            told === expected,
+            `n1, a ${server.role}, should send its clients ${expected}, but sent ${told}.`,
+          );
+        }
+      }
+    }
+  },
+);

@@ -1,4 +1,4 @@
-import { failRequirement, longHistory, recordStep } from '#suite';
+import { failRequirement, longHistory, recordStep, shortSequences } from '#suite';
 import { it } from 'vitest';
 import {
   handleAppendEntriesReply,
@@ -326,5 +326,61 @@ it(
     const leader = leaderWith(Array.from({ length: longHistory }, () => 1));
     leader.reject(null, 1);
     for (let batch = 0; batch < 3; batch++) leader.acknowledge(leader.send());
+  },
+);
+
+it(
+  'every rule holds in short sequences of requests and replies',
+  {
+    meta: {
+      hint: [
+        'Follow the list with your code. What does the last step tell the leader that it didn’t know?',
+        'A request starts at `nextIndex`. Only a reply from this term counts: an acknowledgment can raise `matchIndex`, and a rejection backs up to `nextIndexAfter`. Keep `nextIndex` above `matchIndex`.',
+      ],
+    },
+  },
+  () => {
+    const events = ['request', 'lost request', 'append', 'duplicates', 'earlier term'] as const;
+    for (const steps of shortSequences(events, { maxLength: 4, maxPerLength: 25 }))
+      // n1 is up to date, or it's behind and has a conflict, or it has a term that the leader lacks.
+      for (let stored of [nine, [1, 1, 1, 1, 1, 1, 1], [1, 1, 1, 1, 3, 3, 3, 3, 3]]) {
+        const terms = [...nine];
+        const { progress, fail, append, send, acknowledge, reject } = leaderWith(nine);
+        const replies: (() => void)[] = [];
+        for (const step of [...steps, 'request'] as const) {
+          const { nextIndex, matchIndex } = progress;
+          if (step === 'lost request') send();
+          else if (step === 'duplicates') for (const deliver of replies.toReversed()) deliver();
+          else if (step === 'append') {
+            append();
+            terms.push(7);
+          } else if (step === 'earlier term') {
+            acknowledge(4, 6);
+            reject(null, 3, 2);
+            if (progress.nextIndex !== nextIndex)
+              fail(
+                'A reply from an earlier term moved `nextIndex`, although n1’s log can have changed since.',
+                4,
+              );
+          } else if (stored[nextIndex - 2] === terms[nextIndex - 2]) {
+            const last = send();
+            stored = terms.slice(0, Math.max(last, matchIndex));
+            replies.push(() => acknowledge(last));
+            acknowledge(last);
+          } else {
+            send();
+            const term = stored[nextIndex - 2] ?? null;
+            const index = (term === null ? stored.length : stored.indexOf(term)) + 1;
+            replies.push(() => reject(term, index));
+            reject(term, index);
+            const resumeAt = term !== null && terms.includes(term) ? terms.lastIndexOf(term) + 2 : index;
+            if (progress.nextIndex !== resumeAt)
+              fail(
+                `n1’s rejection calls for the payments from entry ${resumeAt} on, but the leader resumes at ${progress.nextIndex}.`,
+                3,
+              );
+          }
+        }
+      }
   },
 );

@@ -215,6 +215,7 @@ describe('within one term, a server', { meta: { requirement: 2 } }, () => {
     () => {
       ask(voter({ votedFor: 'n2' }), 'n3', request(2, [1, 1, 1]));
       ask(voter({ votedFor: 'n10' }), 'n1', request(2));
+      ask(voter({ votedFor: 'n1' }), 'n10', request(2));
     },
   );
 
@@ -297,6 +298,15 @@ function* combinations(): Iterable<[Voter, RequestVote]> {
           const commitIndex = Math.floor(own.length / 2);
           yield [{ currentTerm: 5, votedFor, log: logOf(own), commitIndex }, request(term, other)];
         }
+
+  // A new server, or one whose log ends in its current term and is all committed.
+  const prefixes = [[], [1], [1, 1], [1, 1, 9], [1, 1, 9, 10]];
+  for (const own of prefixes)
+    for (const other of prefixes)
+      for (const term of [1, 2, 10, 11].filter((each) => each > (other.at(-1) ?? 0))) {
+        const [currentTerm, votedFor] = [own.at(-1) ?? 0, own.length > 1 ? 'n3' : null];
+        yield [{ currentTerm, votedFor, log: logOf(own), commitIndex: own.length }, request(term, other)];
+      }
 }
 
 it(

@@ -1,4 +1,4 @@
-import { failRequirement, recordStep } from '#suite';
+import { failRequirement, recordStep, shortSequences } from '#suite';
 import { it } from 'vitest';
 import { handleRequestVoteReply, startElection, type Server } from '#exercise/raft/run-election';
 
@@ -20,8 +20,9 @@ function electionAmong(size: number, term = 1) {
   /** What should be true. `voters` is null unless the server has an election in this term that it hasn't given up. */
   let votedFor = server.votedFor;
   let voters: Set<string> | null = null;
+  let blamed: number | undefined;
 
-  function fail(consequence: string, requirement?: number): never {
+  function fail(consequence: string, requirement = blamed): never {
     history.forEach(recordStep);
     return failRequirement(requirement, consequence);
   }
@@ -69,6 +70,9 @@ function electionAmong(size: number, term = 1) {
 
   return {
     others: members.filter((member) => member !== id),
+    hasWon,
+    /** Names the requirement that the next events are about, in a test that covers several. */
+    blame: (requirement: number) => void (blamed = requirement),
     timeOut() {
       const request = startElection(server);
       [term, votedFor, voters] = [term + 1, id, new Set([id])];
@@ -257,4 +261,49 @@ it(
     },
   },
   () => electionAmong(1).timeOut(),
+);
+
+it(
+  'every rule holds in short sequences of timeouts and replies',
+  {
+    meta: {
+      hint: [
+        'Follow the list with your code. What are `role`, `votedFor` and `votes` after each step?',
+        'A timeout starts a new count, and a newer term makes the server a follower. Any other reply changes nothing, unless it grants a candidate a vote in its current term.',
+      ],
+    },
+  },
+  () => {
+    const events = [
+      'timeout',
+      'n3',
+      'n4',
+      'rejection',
+      'old vote',
+      'old rejection',
+      'newer term',
+      'step down',
+    ] as const;
+    for (const steps of shortSequences(events, { maxLength: 5, maxPerLength: 64 }))
+      for (const size of [3, 5]) {
+        const election = electionAmong(size, 7);
+        // The old replies are from the first of these elections, in term 8.
+        election.blame(1);
+        election.timeOut();
+        election.timeOut();
+        let [term, electionTerm] = [9, 9];
+        for (const step of steps) {
+          election.blame(step === 'timeout' ? 1 : step === 'newer term' ? 4 : 3);
+          if (step === 'timeout' && !election.hasWon()) {
+            election.timeOut();
+            electionTerm = ++term;
+          } else if (step === 'rejection') election.reject('n3');
+          else if (step === 'old vote') election.grant('n1', 8);
+          else if (step === 'old rejection') election.reject('n3', 8);
+          else if (step === 'newer term') election.reject('n3', ++term);
+          else if (step === 'step down') election.stepDown('It loses contact with the others');
+          else if (election.others.includes(step)) election.grant(step, electionTerm);
+        }
+      }
+  },
 );

@@ -14,6 +14,7 @@ import {
   recordStep,
   rerunSeedHint,
   seeds,
+  shortSequences,
 } from '#suite';
 import { assert, describe, it, type TestContext } from 'vitest';
 import {
@@ -327,6 +328,93 @@ it(
         'n2’s term is over, but its heartbeats keep n1 from starting an election.',
       );
     }
+  },
+);
+
+it(
+  'keeps every rule in short sequences of timeouts and messages',
+  {
+    meta: {
+      hint: 'Follow the list with your code. Is the last event a timeout, or a message from an older, the same or a newer term? Which fields can it change, and does it reset the timer?',
+    },
+  },
+  () => {
+    const members = ['n1', 'n2', 'n3', 'n4', 'n5'];
+    // Each message is from the term before n1's, the same one or the next. Only n4's log is outdated.
+    const messages = [-1, 0, 1].flatMap((ahead) => [
+      ...['n2', 'n3'].map((from) => ({ kind: 'heartbeat', from, ahead })),
+      ...['n2', 'n3', 'n4'].map((from) => ({ kind: 'request', from, ahead })),
+    ]);
+    const events = [{ kind: 'timeout', from: 'n1', ahead: 1 }, ...messages];
+    const describeState = ({ role, currentTerm, votedFor, leader }: Server) =>
+      `a ${role} in term ${currentTerm} that has voted for ${votedFor ?? 'nobody'}${role === 'leader' ? '' : ` and follows ${leader ?? 'nobody'}`}`;
+
+    for (const steps of shortSequences(events, { maxLength: 3, maxPerLength: 20 }))
+      for (const start of [follower, candidate, leader, {}, { leader: 'n3' }]) {
+        const { server, timeOut, heartbeat, requestVote } = createServer({
+          ...start,
+          members: [...members],
+          peers: members.slice(1),
+        });
+        if (server.leader) recordStep(`n1 follows ${server.leader}`);
+        const model = { ...server };
+        const leaders = new Map([[3, start === leader ? 'n1' : server.leader]]);
+        for (const { kind, from, ahead } of steps) {
+          const term = model.currentTerm + ahead;
+          // A term has only one leader, and a leader's timeout has its own test.
+          if (kind === 'heartbeat' && (leaders.get(term) ?? from) !== from) continue;
+          if (kind === 'timeout' && model.role === 'leader') continue;
+          if (ahead > 0)
+            Object.assign(model, { role: 'follower', currentTerm: term, votedFor: null, leader: null });
+          if (kind === 'timeout') {
+            Object.assign(model, { role: 'candidate', votedFor: 'n1' });
+            const { sent, hasReset } = timeOut();
+            assertRequirement(
+              1,
+              sent.length === 4,
+              `n1 has 4 peers, but sent ${sent.length} requests for votes.`,
+            );
+            assertRequirement(1, hasReset, 'The election timer has stopped, so n1 will never try again.');
+          } else if (kind === 'heartbeat') {
+            leaders.set(term, from);
+            const isCurrent = ahead >= 0;
+            if (isCurrent) Object.assign(model, { role: 'follower', leader: from });
+            assertRequirement(
+              4,
+              heartbeat(from, term).hasReset === isCurrent,
+              isCurrent
+                ? 'n1 left its timer running, so it will depose a leader that works.'
+                : `Term ${term} is over, but a heartbeat from it postponed n1’s election.`,
+            );
+            // An unused vote can go to the term's leader.
+            if (isCurrent && server.votedFor === from) model.votedFor ??= from;
+          } else {
+            const { result, hasReset } = requestVote(from, term, from === 'n4' ? 1 : 2);
+            const deservesVote = ahead >= 0 && from !== 'n4' && (model.votedFor ?? from) === from;
+            // Once the term has a leader, a rejection does no harm.
+            const isGranted = deservesVote && (model.leader === null || result.voteGranted);
+            assert(
+              result.voteGranted === isGranted && result.term === model.currentTerm,
+              `${from} should get ${isGranted ? 'n1’s vote' : 'a rejection'} in term ${model.currentTerm}, but got ${result.voteGranted ? 'n1’s vote' : 'a rejection'} in term ${result.term}. Return the reply of \`handleRequestVote\`.`,
+            );
+            // A repeated vote has already reset the timer once.
+            assertRequirement(
+              4,
+              hasReset === isGranted || (isGranted && model.votedFor === from),
+              isGranted
+                ? `n1 voted for ${from} but left its timer running, so it can start a rival election.`
+                : `n1 rejected ${from}, but postponed its own election.`,
+            );
+            if (isGranted) model.votedFor = from;
+          }
+          const [actual, expected] = [describeState(server), describeState(model)];
+          assertRequirement(
+            ahead > 0 && kind !== 'heartbeat' ? 2 : 3,
+            actual === expected,
+            `n1 should now be ${expected}. It’s ${actual}.`,
+          );
+        }
+      }
   },
 );
 

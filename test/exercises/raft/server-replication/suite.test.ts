@@ -6,7 +6,15 @@ import {
   withLaterStages,
 } from '#course/harness';
 import type { AppendEntriesReply, Entry, Io, Server } from '#course/raft-server';
-import { assertRequirement, dependentTest, failRun, recordStep, rerunSeedHint, seeds } from '#suite';
+import {
+  assertRequirement,
+  dependentTest,
+  failRun,
+  recordStep,
+  rerunSeedHint,
+  seeds,
+  shortSequences,
+} from '#suite';
 import { assert, describe, it, type TestContext } from 'vitest';
 import {
   onAppendEntriesReply,
@@ -86,13 +94,17 @@ function createLeader(change: Partial<Server> = {}) {
   };
 }
 
-function checkRound({ to, sent, hasReset }: ReturnType<ReturnType<typeof createLeader>['elect']>): void {
+function checkRound(
+  { to, sent, hasReset }: ReturnType<ReturnType<typeof createLeader>['elect']>,
+  requirement?: number,
+): void {
   for (const follower of ['n2', 'n3'])
-    assert(
+    assertRequirement(
+      requirement,
       to(follower).length > 0,
       `${follower} received nothing from the leader, so its election timer keeps running.`,
     );
-  assert(sent.length === 2, `n1 has 2 followers, but sent ${sent.length} requests.`);
+  assertRequirement(requirement, sent.length === 2, `n1 has 2 followers, but sent ${sent.length} requests.`);
   assertRequirement(
     2,
     hasReset,
@@ -258,6 +270,87 @@ it(
       const impostor = `n1 sent AppendEntries in term ${term}, which it doesn’t lead. It can overwrite the real leader’s entries.`;
       assert(timeOut().sent.length === 0, impostor);
       assert(reject('n3', term).sent.length === 0, impostor);
+    }
+  },
+);
+
+it(
+  'keeps every rule in short sequences of heartbeats and replies after a second election',
+  {
+    meta: {
+      hint: 'Follow the list with your code. An election replaces all progress, and a heartbeat goes to every follower. A reply concerns only its sender, and only while n1 leads the reply’s term.',
+    },
+  },
+  () => {
+    const replies = ['n2', 'n3'].flatMap((from) =>
+      ['rejection', 'partial', 'complete', 'stale'].map((kind) => ({ kind, from })),
+    );
+    for (const steps of shortSequences([...replies, 'heartbeat', 'deposed'] as const, {
+      maxLength: 3,
+      maxPerLength: 100,
+    })) {
+      recordStep('n1 led term 2, when both followers had nextIndex 2');
+      const { server, elect, timeOut, become, acknowledge, reject } = createLeader();
+      server.progress.set('n2', { nextIndex: 2, matchIndex: 1 }).set('n3', { nextIndex: 2, matchIndex: 0 });
+      for (const { to, prevLogIndex } of elect().sent)
+        assertRequirement(
+          1,
+          prevLogIndex >= 3,
+          `n1 resends ${to} the payments after entry ${prevLogIndex}, although ${to} might have them by now. Fresh progress starts at the end of the log.`,
+        );
+      /** The highest acknowledged entry of each follower that has replied in term 3. */
+      const matches = new Map<string, number>();
+      let isDeposed = false;
+      const outdated = 'n1 sent AppendEntries because of a timer or a reply from a term that is over.';
+      for (const step of steps) {
+        if (step === 'deposed') {
+          if (!isDeposed) become('follower', 4);
+          isDeposed = true;
+        } else if (step === 'heartbeat') {
+          if (isDeposed) assertRequirement(4, timeOut().sent.length === 0, outdated);
+          else checkRound(timeOut(), 2);
+        } else {
+          const { kind, from } = step;
+          const isFirst = !matches.has(from);
+          // A batch can end at entry 2 only after n1 has backed up.
+          if (kind === 'partial' && isFirst) continue;
+          const index = kind === 'rejection' ? 0 : kind === 'complete' ? server.log.length : 2;
+          const { sent, hasReset } =
+            kind === 'rejection' ? reject(from) : acknowledge(from, index, kind === 'stale' ? 2 : 3);
+          if (isDeposed || kind === 'stale') {
+            assertRequirement(4, sent.length === 0, outdated);
+            continue;
+          }
+          const match = Math.max(matches.get(from) ?? 0, index);
+          matches.set(from, match);
+          const actual = server.progress.get(from)?.matchIndex;
+          assertRequirement(
+            3,
+            actual === match,
+            `${from} has acknowledged ${match} entries in this term, but its matchIndex is ${actual}.`,
+          );
+          // The leader can announce a committed no-op. A repeated rejection can be late, so it needs no retry.
+          for (const { to } of sent.filter(({ leaderCommit }) => leaderCommit <= 3)) {
+            assertRequirement(
+              3,
+              to === from,
+              `${from}’s reply caused a request to ${to}. Each request gets a reply too, so they can flood the network.`,
+            );
+            assertRequirement(
+              3,
+              kind !== 'complete',
+              `${from} is up to date, but its reply caused another request.`,
+            );
+          }
+          if (kind === 'rejection' && isFirst)
+            assertRequirement(
+              3,
+              sent.length > 0,
+              `${from} has to wait for the next heartbeat to get Ana’s payments.`,
+            );
+          assertRequirement(2, !hasReset, `${from}’s reply postponed the other follower’s next heartbeat.`);
+        }
+      }
     }
   },
 );

@@ -6,7 +6,17 @@ import {
   withLaterStages,
 } from '#course/harness';
 import type { WalRecord } from '#course/raft-server';
-import { clearHistory, dependentTest, failRun, longHistory, recordStep, rerunSeedHint, seeds } from '#suite';
+import {
+  assertRequirement,
+  clearHistory,
+  dependentTest,
+  failRun,
+  longHistory,
+  recordStep,
+  rerunSeedHint,
+  seeds,
+  shortSequences,
+} from '#suite';
 import { assert, describe, it, type TestContext } from 'vitest';
 import { recover, stage4 } from '#exercise/raft/server-restart';
 
@@ -37,11 +47,13 @@ function restart(records: WalRecord[]) {
 
 function checkVote(records: WalRecord[], term: number, votedFor: string | null): void {
   const { server } = restart(records);
-  assert(
+  assertRequirement(
+    1,
     server.currentTerm === term,
     `n1 was in term ${term}, but restarted in term ${server.currentTerm}, so it ${server.currentTerm < term ? 'can follow a deposed leader' : 'will depose a working leader'}.`,
   );
-  assert(
+  assertRequirement(
+    1,
     server.votedFor === votedFor,
     votedFor
       ? `n1 forgot its vote for ${votedFor}. It can now vote for another candidate in term ${term}, and both can lead.`
@@ -53,11 +65,13 @@ function checkLog(records: WalRecord[], terms: number[]): void {
   const actual = restart(records).server.log.map((entry) => entry?.term);
   recordStep(`Its entries have the terms [${actual.join(', ')}]`);
   const at = terms.findIndex((term, at) => actual[at] !== term);
-  assert(
+  assertRequirement(
+    1,
     at === -1,
     `Entry ${at + 1} was from term ${terms[at]}, but is now ${actual[at] === undefined ? 'missing' : `one from term ${actual[at]}`}. The leader might have confirmed that payment because n1 had it.`,
   );
-  assert(
+  assertRequirement(
+    1,
     actual.length === terms.length,
     `The log ended at entry ${terms.length}, but now has an entry ${terms.length + 1}. A payment that was deleted is back.`,
   );
@@ -167,6 +181,63 @@ it(
       server.log.length === longHistory,
       `n1 had stored ${longHistory} payments, but restarted with ${server.log.length}.`,
     );
+  },
+);
+
+it(
+  'recovers from short sequences of votes, appends and truncations',
+  {
+    meta: {
+      hint: 'Follow the records with your code. Each one changes either the term and the vote, or the log, whatever came before it. Then start the election timer, and change nothing else.',
+    },
+  },
+  () => {
+    const writes = ['new term', 'own vote', 'vote', 'append', 'delete one', 'delete all'] as const;
+    for (const steps of shortSequences(writes, { maxLength: 4, maxPerLength: 36 })) {
+      let term = 9;
+      let votedFor: string | null = null;
+      const log = logWithTerms(8, 9);
+      const records = [vote(term, null), append(8, 9)];
+      for (const step of steps) {
+        if (step === 'append') {
+          records.push(append(term, term));
+          log.push(...logWithTerms(term, term));
+          continue;
+        }
+        // Only a new term allows a second vote, or has a leader that deletes entries.
+        if (step !== 'vote' || votedFor !== null) term++;
+        votedFor = step === 'own vote' ? 'n1' : step === 'vote' ? 'n2' : null;
+        records.push(vote(term, votedFor));
+        if (step.startsWith('delete')) {
+          log.splice(step === 'delete one' ? -1 : 0);
+          records.push(truncateFrom(log.length + 1));
+        }
+      }
+      // A solution can change the records that it's given.
+      checkVote(structuredClone(records), term, votedFor);
+      checkLog(
+        structuredClone(records),
+        log.map(({ term }) => term),
+      );
+      const { server, calls } = restart(records);
+      const at = log.findIndex(({ command }, at) => server.log[at]?.command !== command);
+      assertRequirement(1, at === -1, `Entry ${at + 1} no longer has the payment that n1 had stored there.`);
+      assertRequirement(
+        2,
+        server.role === 'follower' && server.leader === null,
+        `n1 restarted as a ${server.role} that follows ${server.leader ?? 'nobody'}, but its disk doesn’t say how the last election ended.`,
+      );
+      assertRequirement(
+        2,
+        server.commitIndex === 0 && server.lastApplied === 0,
+        `commitIndex is ${server.commitIndex} and lastApplied is ${server.lastApplied}, but n1’s disk doesn’t say that any payment is committed.`,
+      );
+      assertRequirement(
+        3,
+        calls.timers.has('election'),
+        'n1’s election timer isn’t running. If all servers start like this, there will never be a leader.',
+      );
+    }
   },
 );
 
