@@ -1,4 +1,12 @@
-import { assertRequirement, clearHistory, longHistory, manyCalls, recordFault, recordStep } from '#suite';
+import {
+  assertRequirement,
+  clearHistory,
+  longHistory,
+  manyCalls,
+  recordFault,
+  recordStep,
+  shortSequences,
+} from '#suite';
 import { assert, it } from 'vitest';
 import {
   bufferOf,
@@ -37,7 +45,13 @@ function createService(rejections: number): ClusteredService {
 }
 
 /** One member, whose log the test writes. Every response and announcement is checked against the task's rules. */
-function createMember({ rejections = 0, clockAheadMs = 0, isLeader = true, isQuiet = false } = {}) {
+function createMember({
+  rejections = 0,
+  clockAheadMs = 0,
+  isLeader = true,
+  isQuiet = false,
+  maxDelayMs = Infinity,
+} = {}) {
   const member = createSingleMember({
     service: () => createService(rejections),
     describe: (bytes) => protocol.decode(bufferOf(bytes), bytes.length / 2).text,
@@ -52,14 +66,20 @@ function createMember({ rejections = 0, clockAheadMs = 0, isLeader = true, isQui
     record(`Announcement: ${words}`);
     const id = Number(words.split(' ')[1]);
     const auction = auctions.get(id);
-    assert(auction, `The service announced that ${words}, but nobody has bid in that auction.`);
+    assertRequirement(3, auction, `The service announced that ${words}, but nobody has bid in that auction.`);
     assertRequirement(
       2,
       now >= auction.deadline,
       `The painting in auction ${id} was sold at ${now} ms, but bidding was open until ${auction.deadline} ms.`,
     );
     assertRequirement(3, !auction.isAnnounced, `The sale in auction ${id} was announced twice.`);
-    assert(
+    assertRequirement(
+      3,
+      now <= auction.deadline + maxDelayMs,
+      `${auction.name} won auction ${id} at ${auction.deadline} ms, but the sale wasn’t announced until ${now} ms.`,
+    );
+    assertRequirement(
+      1,
       words === `auction ${id} is sold to ${auction.name} for €${auction.price}`,
       `${auction.name} won with €${auction.price}, but the service announced that ${words}.`,
     );
@@ -85,7 +105,10 @@ function createMember({ rejections = 0, clockAheadMs = 0, isLeader = true, isQui
 
   /** Fires each timer on time. */
   function runUntil(end: number): void {
-    for (let time = now + 1; time <= end; time++) fire(timersDueAt(time), time);
+    while (now < end) {
+      const time = Math.max(now + 1, Math.min(end, ...member.timers.values()));
+      fire(timersDueAt(time), time);
+    }
   }
 
   /** Logs a bid without firing any timer first. */
@@ -137,6 +160,10 @@ function createMember({ rejections = 0, clockAheadMs = 0, isLeader = true, isQui
       const stale = timersDueAt(1_301);
       logBid(1_290, 'Ben', 100);
       fire(stale, 1_301, ': the leader logged this event before Ben’s bid was applied');
+    },
+    announceOnOldLeader(id: number): void {
+      record(`The leader has applied the same entries, and announced the sale in auction ${id}`);
+      auctions.get(id)!.isAnnounced = true;
     },
     becomeLeader(): void {
       record('The member becomes the leader');
@@ -350,5 +377,65 @@ it(
     const later = 60 * 24 * 3_600_000;
     house.logBid(later, 'Cleo', 10, manyCalls);
     house.logBid(later, 'Ben', 100, 0);
+  },
+);
+
+it(
+  'announces a sale once when a timer fired before the follower took over',
+  {
+    meta: {
+      requirement: 3,
+      hint: [
+        'A follower applies timer events too. Does it end up with the same auctions and timers as the leader?',
+        'Do the same with a timer event in every role. Aeron discards a follower’s announcements for you.',
+      ],
+    },
+  },
+  () => {
+    for (const isSold of [false, true]) {
+      clearHistory();
+      recordStep('The member is a follower');
+      const house = createMember({ isLeader: false });
+      house.bidJustBeforeTheTimer();
+      if (isSold) {
+        house.runUntil(1_700);
+        house.announceOnOldLeader(1);
+      }
+      house.becomeLeader();
+      house.checkAllAreSold();
+      house.bid(2_500, 'Cleo', 20, 2);
+      house.checkAllAreSold();
+    }
+  },
+);
+
+it(
+  'sells each of two paintings at its own deadline, after any few bids',
+  {
+    meta: {
+      hint: [
+        'Follow one auction through the list. What are its highest bid, its deadline and its timer after each step?',
+        'Only an accepted bid changes the winner and the deadline, and only in its own auction. Each unsold auction needs a timer that fires by its deadline.',
+      ],
+    },
+  },
+  () => {
+    // After 290 ms, a bid is logged 10 ms before the previous bid's deadline.
+    const choices = [1, 2].flatMap((id) =>
+      [90, 100].flatMap((price) => [145, 290].map((afterMs) => ({ id, price, afterMs }))),
+    );
+    for (const bids of shortSequences(choices, { maxLength: 3, maxPerLength: 30 })) {
+      // The task allows 100 ms, and a timer is up to 10 ms late here.
+      const house = createMember({ maxDelayMs: 110 });
+      let time = 1_000;
+      for (const [index, { id, price, afterMs }] of bids.entries()) {
+        time += afterMs;
+        house.runUntil(time - 1);
+        const due = house.timersDueAt(time + 10);
+        house.logBid(time, index === 1 ? 'Ana' : 'Ben', price, id);
+        house.fire(due, time + 10, ': the leader logged this event before that bid was applied');
+      }
+      house.checkAllAreSold();
+    }
   },
 );

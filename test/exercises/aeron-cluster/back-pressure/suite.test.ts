@@ -1,4 +1,4 @@
-import { assertRequirement, clearHistory, recordStep } from '#suite';
+import { assertRequirement, clearHistory, recordStep, shortSequences } from '#suite';
 import { assert, it } from 'vitest';
 import {
   ADMIN_ACTION,
@@ -85,30 +85,40 @@ function createMember(initialRole: Role = 'LEADER') {
       const buffer = bufferOf(bytesOf(request, 0, length), 32);
       service.onSessionMessage(session, correlationId, buffer, 32, length, { position: 96 * correlationId });
     }
-    const buffer =
+    const describeBuffer = () =>
       forIdles === 0
         ? ''
         : `, and \`offer\` returns \`${resultNames.get(error)}\` ${forIdles === Infinity ? 'every time' : `until the service has idled ${forIdles} times`}`;
 
     return {
       session,
+      /** Changes what `offer` returns for later bids. */
+      setBuffer(next: { error: number; forIdles: number }): void {
+        ({ error, forIdles } = next);
+      },
       /** Places `count` bids that rise from €1. @returns how often the service idled */
       flood(count: number): number {
-        recordStep(`${name} bids ${count === 1 ? '€1' : `${count} times, up to €${count}`}${buffer}`);
+        recordStep(
+          `${name} bids ${count === 1 ? '€1' : `${count} times, up to €${count}`}${describeBuffer()}`,
+        );
         const before = idles;
         for (let price = 1; price <= count; price++) send(price);
         return idles - before;
       },
       /** @returns the winning bid, according to the response */
       bid(price: number): string {
-        recordStep(`${name} bids €${price}${buffer}`);
+        recordStep(`${name} bids €${price}${describeBuffer()}`);
         send(price);
         assertRequirement(
           1,
           responses.length > 0,
           `${name}’s client is reading, but got no response to the bid of €${price}. Calls of \`offer\`: ${attempts}. Idles: ${idles - idlesBefore}.`,
         );
-        assert(responses.length === 1, `${name} bid once and got ${responses.length} responses.`);
+        assertRequirement(
+          1,
+          responses.length === 1,
+          `${name} bid once and got ${responses.length} responses.`,
+        );
         assertRequirement(
           1,
           !session.isClosing,
@@ -307,5 +317,53 @@ it(
     member.connect('Ben', BACK_PRESSURED, 2).bid(10);
     const ana = member.connect('Ana', BACK_PRESSURED, 2);
     for (let price = 11; price <= 11 + maxIdles; price++) ana.bid(price);
+  },
+);
+
+it(
+  'handles clients that slow down, freeze and disconnect in any order',
+  {
+    meta: {
+      hint: [
+        'Follow the list. Does a result of `offer` affect another response, another session or the winner?',
+        'Apply every bid, and give each response its own few attempts. If they all meet a full buffer, close that session and no other.',
+      ],
+    },
+  },
+  () => {
+    const choices = (['Ana', 'Ben'] as const).flatMap((name) => [
+      { name, error: BACK_PRESSURED, forIdles: 2 },
+      { name, error: BACK_PRESSURED, forIdles: Infinity },
+      { name, error: NOT_CONNECTED, forIdles: Infinity },
+    ]);
+    for (const steps of shortSequences(choices, { maxLength: 2, maxPerLength: 36 })) {
+      const { connect } = createMember();
+      const clients = { Ana: connect('Ana'), Ben: connect('Ben'), Cleo: connect('Cleo') };
+      for (const [index, { name, error, forIdles }] of steps.entries()) {
+        clients[name].setBuffer({ error, forIdles });
+        if (forIdles < Infinity) clients[name].bid(index + 1);
+        else {
+          const idles = clients[name].flood(index + 1);
+          assertRequirement(
+            2,
+            idles <= maxIdles,
+            `The others had to wait while the service idled ${idles} times for ${name}. The limit is ${maxIdles}.`,
+          );
+          assertRequirement(
+            3,
+            error === NOT_CONNECTED || clients[name].session.isClosing,
+            `${name}’s response was dropped, but the session is still open, so the client doesn’t know that it has to reconnect.`,
+          );
+          recordStep(`${name} reconnects`);
+          clients[name] = connect(name);
+        }
+      }
+      const [winner, expected] = [clients.Cleo.bid(1), `${steps.at(-1)!.name} at €${steps.length}`];
+      assertRequirement(
+        4,
+        winner === expected,
+        `The winner is ${expected}, but Cleo was told that it’s ${winner}.`,
+      );
+    }
   },
 );

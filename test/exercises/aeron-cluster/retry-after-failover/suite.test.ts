@@ -8,6 +8,7 @@ import {
   recordStep,
   rerunSeedHint,
   seeds,
+  shortSequences,
   type RecordedStep,
 } from '#suite';
 import { assert, it } from 'vitest';
@@ -78,8 +79,7 @@ interface PlacedBid {
 function createAna({ isQuiet = false } = {}) {
   const auction = new Auction();
   const network = { loses: '' as '' | 'bid' | 'response', responseDelay: tick, offerResult: 1 };
-  /** By price, which is unique. */
-  const bids = new Map<number, PlacedBid>();
+  const bids = new Set<PlacedBid>();
   let latest: PlacedBid | undefined;
   let inbox: { at: number; deliver(listener: EgressListener): void }[] = [];
   let session = { isClosed: false };
@@ -129,7 +129,8 @@ function createAna({ isQuiet = false } = {}) {
       offer(buffer, offset) {
         countCall();
         const [correlationId, price] = [buffer.getLong(offset), buffer.getLong(offset + 8)];
-        const bid = bids.get(price);
+        const matches = [...bids].filter((each) => each.price === price);
+        const bid = matches.find(({ response }) => response === undefined) ?? matches.at(-1);
         assert(bid, `The client sent a bid of €${price} with ID ${correlationId}, which Ana never placed.`);
         bid.firstOfferAt ??= now;
         if (own.isClosed) return CLOSED;
@@ -181,10 +182,11 @@ function createAna({ isQuiet = false } = {}) {
     auction,
     network,
     run,
+    countSends: () => [...bids].reduce((sum, { sent }) => sum + sent, 0),
     placeBid(price: number, afterResult = () => {}): void {
       record(`Ana bids €${price}`, { names: [`her €${price}`] });
       const bid: PlacedBid = { price, previous: latest, sent: 0, changes: 0, isReported: false };
-      bids.set(price, (latest = bid));
+      bids.add((latest = bid));
       call(() =>
         client.placeBid(price, (accepted) => {
           const told = `Ana was told that her €${price} was ${verdictOf(accepted)}`;
@@ -219,12 +221,16 @@ function createAna({ isQuiet = false } = {}) {
       inbox = [];
     },
     /** Runs for this long, by when every bid must have its result. */
-    checkResultsWithin(duration: number): void {
+    checkResultsWithin(duration: number, requirement?: number): void {
       run(duration);
       for (const { price, sent, response, isReported } of bids.values()) {
         const waiting = `At ${now} ms, Ana is still waiting for the result of her €${price}`;
-        assert(isReported || sent > 0, `${waiting}, which hasn’t been sent.`);
-        assert(isReported || response !== undefined, `${waiting}, which wasn’t resent in time.`);
+        assertRequirement(requirement, isReported || sent > 0, `${waiting}, which hasn’t been sent.`);
+        assertRequirement(
+          requirement,
+          isReported || response !== undefined,
+          `${waiting}, which wasn’t resent in time.`,
+        );
         assertRequirement(1, isReported, `${waiting}, although its response has arrived.`);
       }
     },
@@ -477,6 +483,45 @@ it(
   },
 );
 
+it(
+  'keeps resending when one fault follows another',
+  {
+    meta: {
+      hint: [
+        'A retry can be lost too, or `send` can return false for it. What makes your client send the bid again after that?',
+        'Whatever happened before, keep the bid and its ID, and resend it once for each new leader and each timeout.',
+      ],
+    },
+  },
+  () => {
+    const choices = [true, false].flatMap((canSend) =>
+      (['leader', 'session', 'timeout'] as const).map((fault) => ({ fault, canSend })),
+    );
+    for (const steps of shortSequences(choices, { maxLength: 2, maxPerLength: 36 })) {
+      const ana = createAna();
+      ana.network.loses = 'response';
+      ana.placeBid(110);
+      ana.run(2 * tick);
+      for (const { fault, canSend } of steps) {
+        const [sends, duration] = [ana.countSends(), fault === 'timeout' ? timeout : 4 * tick];
+        if (!canSend) recordFault(`For ${duration} ms, \`offer\` returns \`NOT_CONNECTED\``);
+        if (fault === 'leader') ana.electLeader();
+        if (fault === 'session') ana.closeSession();
+        Object.assign(ana.network, { loses: 'response', offerResult: canSend ? 1 : NOT_CONNECTED });
+        ana.run(duration);
+        if (fault === 'leader' && canSend)
+          assertRequirement(
+            3,
+            ana.countSends() > sends,
+            `There’s a new leader, but ${duration} ms later, Ana’s €110 hasn’t been sent to it.`,
+          );
+      }
+      Object.assign(ana.network, { loses: '', offerResult: 1 });
+      ana.checkResultsWithin(timeout + 4 * tick, 4);
+    }
+  },
+);
+
 const application: Application = {
   service() {
     const auction = new Auction();
@@ -587,5 +632,42 @@ dependentTest(
         assert(own[0], `Ana was the only bidder, but was told that her €${price} was rejected.\n${again}`);
       }
     }
+  },
+);
+
+it(
+  'sends a bid from `onResult` after those that are already waiting',
+  {
+    meta: {
+      requirement: 2,
+      hint: 'While `onResult` runs, earlier bids can still be waiting. Does the new one join the end of the queue?',
+    },
+  },
+  () => {
+    const ana = createAna();
+    ana.placeBid(110, () => {
+      recordStep('Ana’s `onResult` calls `placeBid`');
+      ana.placeBid(130);
+    });
+    ana.placeBid(120);
+    ana.checkResultsWithin(12 * tick);
+  },
+);
+
+it(
+  'treats bids with the same price as separate bids',
+  {
+    meta: {
+      requirement: 1,
+      hint: 'Does your code identify a bid by its price? Each call of `placeBid` needs its own correlation ID and its own result.',
+    },
+  },
+  () => {
+    const ana = createAna();
+    ana.placeBid(110);
+    ana.placeBid(110);
+    ana.checkResultsWithin(8 * tick);
+    ana.placeBid(110);
+    ana.checkResultsWithin(4 * tick);
   },
 );

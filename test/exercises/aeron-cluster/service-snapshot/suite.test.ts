@@ -6,6 +6,7 @@ import {
   longHistory,
   recordFault,
   recordStep,
+  shortSequences,
 } from '#suite';
 import { assert, it } from 'vitest';
 import {
@@ -99,17 +100,24 @@ function difference(expected: State, actual: State): string | undefined {
  *
  * @param refusal the result of an offer, or undefined to accept it. It receives the number of accepted messages, and of
  *   attempts for this one.
+ * @param running a service that has already started, to use instead of a new one
  */
-function tryToWrite(state: State, refusal: (written: number, attempts: number) => number | undefined) {
+function tryToWrite(
+  state: State,
+  refusal: (written: number, attempts: number) => number | undefined,
+  running?: BoxOfficeService,
+) {
   const messages: Bytes[] = [];
   let [attempts, idles] = [0, 0];
-  const service = new BoxOfficeService();
-  service.onStart(
-    createCluster(() => idles++),
-    null,
-  );
+  const service = running ?? new BoxOfficeService();
+  if (!running)
+    service.onStart(
+      createCluster(() => idles++),
+      null,
+    );
   service.seatsLeft = state.seatsLeft;
   service.nextReservationId = state.nextReservationId;
+  service.reservations.clear();
   for (const [id, reservation] of state.reservations) service.reservations.set(id, { ...reservation });
   const error = errorOf(() =>
     service.onTakeSnapshot({
@@ -136,11 +144,15 @@ function tryToWrite(state: State, refusal: (written: number, attempts: number) =
 }
 
 /** @returns the snapshot's fragments */
-function write(state: State, refusal: Parameters<typeof tryToWrite>[1] = () => undefined): Bytes[] {
+function write(
+  state: State,
+  refusal: Parameters<typeof tryToWrite>[1] = () => undefined,
+  running?: BoxOfficeService,
+): Bytes[] {
   recordStep(
-    `A member takes a snapshot: ${state.seatsLeft} seats left, ${state.reservations.size} unpaid reservations, next ID ${state.nextReservationId}`,
+    `${running ? 'The' : 'A'} member takes a snapshot: ${state.seatsLeft} seats left, ${state.reservations.size} unpaid reservations, next ID ${state.nextReservationId}`,
   );
-  const { messages, error } = tryToWrite(state, refusal);
+  const { messages, error } = tryToWrite(state, refusal, running);
   if (error)
     failWithCause(
       `No snapshot was saved, because \`onTakeSnapshot\` threw an error: ${error.message}`,
@@ -185,12 +197,13 @@ function tryToRestart(fragments: Bytes[], isSlow = false) {
   return { service, error: errorOf(() => service.onStart(createCluster(), image)) };
 }
 
-function checkRestart(state: State, fragments: Bytes[], isSlow = false): void {
+function checkRestart(state: State, fragments: Bytes[], isSlow = false): BoxOfficeService {
   recordFault(`The member restarts${isSlow ? ', and two of every three polls return 0' : ''}`);
   const { service, error } = tryToRestart(fragments, isSlow);
   if (error) failWithCause(`The member can’t start from the snapshot that it wrote: ${error.message}`, error);
   const lost = difference(state, service);
   assert(!lost, `After the restart, ${lost}.`);
+  return service;
 }
 
 it(
@@ -248,7 +261,7 @@ it(
       ],
     },
   },
-  () => checkRestart(evening, write(evening), true),
+  () => void checkRestart(evening, write(evening), true),
 );
 
 it(
@@ -267,7 +280,7 @@ it(
     const reservations = new Map(
       Array.from({ length: longHistory }, (_, at) => [
         large + at,
-        { customerId: 2 * large + at, seats: 1 + (at % 4) },
+        { customerId: 2 * large + at, seats: at === 0 ? large : 1 + (at % 4) },
       ]),
     );
     const state = { seatsLeft: large, nextReservationId: large + longHistory, reservations };
@@ -327,6 +340,16 @@ it(
           `Only ${failsAt} of ${length} messages were written, but \`onTakeSnapshot\` returned normally, so Aeron records the snapshot as complete.`,
         );
       }
+
+    clearHistory();
+    recordFault('A member takes a snapshot, and `offer` returns `BACK_PRESSURED` once, and then `CLOSED`');
+    const { error } = tryToWrite(evening, (written, attempts) =>
+      written < length - 1 ? undefined : attempts === 1 ? BACK_PRESSURED : CLOSED,
+    );
+    assert(
+      error !== undefined,
+      'The last message wasn’t written, but `onTakeSnapshot` returned normally, so Aeron records the snapshot as complete.',
+    );
   },
 );
 
@@ -381,6 +404,45 @@ it(
         tryToRestart([bytesOf(changed, 0, first.length / 2), ...rest]).error !== undefined,
         `A member that reads version ${version} started from a snapshot with version ${other}, whose bytes can mean something else.`,
       );
+    }
+  },
+);
+
+it(
+  'restores the latest of a member’s snapshots',
+  {
+    meta: {
+      requirement: 1,
+      hint: [
+        'Does the last snapshot have all of the current state, and nothing left over from writing or loading an earlier one?',
+        'Write each snapshot from the three fields alone, with every reservation under its ID. Keep offsets and counts in local variables.',
+      ],
+    },
+  },
+  () => {
+    for (const steps of shortSequences(['reserve', 'pay', 'restart'], { maxLength: 2, maxPerLength: 9 })) {
+      const state: State = {
+        seatsLeft: 99,
+        nextReservationId: 2,
+        reservations: new Map([[1, { customerId: 1, seats: 1 }]]),
+      };
+      let service = new BoxOfficeService();
+      service.onStart(createCluster(), null);
+      let snapshot = write(state, undefined, service);
+      for (const step of steps) {
+        const [oldestId] = state.reservations.keys();
+        if (step === 'restart') service = checkRestart(state, snapshot);
+        else if (step === 'reserve') {
+          recordStep('Ana reserves a seat');
+          state.seatsLeft--;
+          state.reservations.set(state.nextReservationId++, { customerId: 1, seats: 1 });
+        } else if (oldestId !== undefined) {
+          recordStep(`Ana pays for reservation ${oldestId}`);
+          state.reservations.delete(oldestId);
+        }
+        snapshot = write(state, undefined, service);
+      }
+      checkRestart(state, snapshot);
     }
   },
 );
