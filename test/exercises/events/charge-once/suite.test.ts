@@ -9,7 +9,7 @@ import {
   reloadSolution,
   type InjectedFault,
 } from '#suite';
-import { assert, it } from 'vitest';
+import { it } from 'vitest';
 import { Checkout, type Charge, type Entry, type Order } from '#exercise/events/charge-once';
 
 const euros = (cents: number) => `€${(cents / 100).toFixed(2)}`;
@@ -23,6 +23,8 @@ const orderId = (count: number) => ((count * 0x9e37) % 0x10000).toString(16);
 /** A store and a bank, and a checkout process that is replaced at every restart. */
 function createShop() {
   const log: Entry[] = [];
+  /** What the customers ordered. The log can't say, because the solution writes it. */
+  const placed: Charge[] = [];
   let checkpoint = 0;
   let orderCount = 0;
   const charges: Charge[] = [];
@@ -59,24 +61,29 @@ function createShop() {
   return {
     start(fault?: InjectedFault) {
       checkout.restart();
-      const step = log.length === 0 ? 'The shop starts' : { text: 'The shop restarts', isKey: true };
+      const step = placed.length === 0 ? 'The shop starts' : { text: 'The shop restarts', isKey: true };
       return checkout.run(step, (instance) => instance.recover(), fault);
     },
-    order: (order: Charge, fault?: InjectedFault) =>
-      checkout.run(
+    async order(order: Charge, fault?: InjectedFault) {
+      const lengthBefore = log.length;
+      await checkout.run(
         `${order.customer} places an order`,
         (instance) => instance.placeOrder({ id: orderId(++orderCount), ...order }),
         fault,
-      ),
+      );
+      // A crash before the append loses the order. Its customer got no response, so that's correct.
+      if (!fault?.wasReached || log.length > lengthBefore) placed.push(order);
+    },
     waitFourMonths() {
       recordStep('Four months pass, and the bank forgets its keys');
       nameLastStep(...charges.map(({ customer }) => `${customer} ordered`));
       keys.clear();
     },
-    checkLedger() {
-      for (const { customer } of log) {
-        const [spent, shown] = [total(of(log, customer)), checkout.instance.ledger.get(customer) ?? 0];
-        assert(
+    checkLedger(requirement?: number) {
+      for (const { customer } of placed) {
+        const [spent, shown] = [total(of(placed, customer)), checkout.instance.ledger.get(customer) ?? 0];
+        assertRequirement(
+          requirement,
           shown === spent,
           `${customer} has spent ${euros(spent)}, but the ledger says ${euros(shown)}.`,
         );
@@ -85,7 +92,7 @@ function createShop() {
     /** @param requirement the one that a wrong charge violates, if it isn't the test's own */
     checkCharges(requirement?: number) {
       for (const { customer } of [lamp, chair, table]) {
-        const [orders, paid] = [of(log, customer), of(charges, customer)];
+        const [orders, paid] = [of(placed, customer), of(charges, customer)];
         const ordered = orders.length === 0 ? 'has no order in the log' : `ordered ${times(orders.length)}`;
         const charged = paid.length === 0 ? 'never charged' : `charged ${times(paid.length)}`;
         assertRequirement(
@@ -280,5 +287,32 @@ it(
     await shop.start();
     shop.checkLedger();
     shop.checkCharges(2);
+  },
+);
+
+it(
+  'keeps taking orders after a restart',
+  {
+    meta: {
+      hint: 'Does `recover` restore every field that the next order relies on? Follow the ledger, the key and the checkpoint from the first restart on.',
+    },
+  },
+  async () => {
+    async function carryOn(shop: ReturnType<typeof createShop>, requirement?: number) {
+      const restartLater = () => {
+        shop.waitFourMonths();
+        return shop.start();
+      };
+      for (const step of [shop.start, () => shop.order({ ...table, cents: 1 }), restartLater, restartLater]) {
+        await step();
+        shop.checkLedger(requirement ?? 1);
+        shop.checkCharges(requirement ?? 2);
+      }
+    }
+    const shop = createShop();
+    await shop.start();
+    await shop.order(table);
+    await carryOn(shop);
+    await afterEveryCrash((crashed) => carryOn(crashed, 3));
   },
 );

@@ -1,4 +1,4 @@
-import { failRequirement, manyCalls, recordStep } from '#suite';
+import { failRequirement, manyCalls, recordStep, shortSequences } from '#suite';
 import { assert, it } from 'vitest';
 import { Shipping, type OrderPaid, type ShopEvent } from '#exercise/events/event-carried-state';
 
@@ -242,5 +242,35 @@ it(
       ],
       ({ userId }) => !userId.includes('user'),
     );
+  },
+);
+
+it(
+  'handles any short sequence of events about two users',
+  {
+    meta: {
+      hint: 'Follow your fields through the list. An order depends only on the highest version of its own user, whatever else has arrived or is waiting.',
+    },
+  },
+  () => {
+    const newest = [moved(10, 'Jena'), moved(2, 'Paris', 'Bob')];
+    const choices = [
+      kiel,
+      moved(9, 'Bonn'),
+      ...newest,
+      deleted(11),
+      paid(0, 2),
+      paid(0, 10),
+      paid(0, 2, 'Bob'),
+    ];
+    for (const events of shortSequences(choices, { maxLength: 6, maxPerLength: 64 }))
+      deliver([
+        // Each order is paid once, but not in the order of the IDs.
+        ...events.map((event, index) =>
+          event.type === 'OrderPaid' ? { ...event, orderId: 11 - index } : event,
+        ),
+        // These release every waiting order, which exposes a lost one.
+        ...newest,
+      ]);
   },
 );

@@ -1,5 +1,5 @@
-import { failWithCause, recordStep } from '#suite';
-import { expect, it } from 'vitest';
+import { failRequirement, failWithCause, recordStep, shortSequences } from '#suite';
+import { it } from 'vitest';
 import {
   decide,
   evolve,
@@ -65,29 +65,52 @@ function execute(history: readonly OrderEvent[], command: OrderCommand) {
   }
 }
 
-function fail(consequence: string, history: readonly OrderEvent[], command: OrderCommand, result: string) {
+function fail(
+  consequence: string,
+  history: readonly OrderEvent[],
+  command: OrderCommand,
+  result: string,
+  requirement?: number,
+) {
   recordStep(`The log has ${describeEvents(history)}`);
   recordStep(`Your \`evolve\` turns that into \`${JSON.stringify(replay(history))}\``);
   recordStep(`Your \`decide\` gets \`${describeMessage(command)}\`, and ${result}`);
-  expect.fail(consequence);
+  failRequirement(requirement, consequence);
 }
 
-function checkAccepted(history: OrderEvent[], command: OrderCommand, event: OrderEvent, ifRejected: string) {
+function checkAccepted(
+  history: OrderEvent[],
+  command: OrderCommand,
+  event: OrderEvent,
+  ifRejected: string,
+  requirement?: number,
+) {
   const result = execute(history, command);
-  if (result === 'rejected') return fail(ifRejected, history, command, 'rejects it');
+  if (result === 'rejected') return fail(ifRejected, history, command, 'rejects it', requirement);
   const [actual, expected] = [describeEvents(result), describeEvents([event])];
   if (actual !== expected)
-    fail(`Ana’s log should gain ${expected}, but it gains ${actual}.`, history, command, `returns ${actual}`);
+    fail(
+      `Ana’s log should gain ${expected}, but it gains ${actual}.`,
+      history,
+      command,
+      `returns ${actual}`,
+      requirement,
+    );
 }
 
-function checkRejected(history: OrderEvent[], command: OrderCommand, ifAccepted: string) {
+function checkRejected(
+  history: OrderEvent[],
+  command: OrderCommand,
+  ifAccepted: string,
+  requirement?: number,
+) {
   const result = execute(history, command);
   if (result === 'rejected') return;
   const consequence =
     result.length > 0
       ? ifAccepted
       : `The sender of \`${command.type}\` is told that it worked, although nothing happened. Throw \`CommandRejected\` instead of returning no events.`;
-  fail(consequence, history, command, `returns ${describeEvents(result)}`);
+  fail(consequence, history, command, `returns ${describeEvents(result)}`, requirement);
 }
 
 it(
@@ -252,5 +275,46 @@ it(
       pay(4000),
       'Ana got her lamp in March and paid afterward. Now she was charged a second time.',
     );
+  },
+);
+
+it(
+  'decides every command to the cent, after any short history',
+  {
+    meta: {
+      hint: 'Compare the log with your state. A new total comes from `discountedTotal`, and what’s due is the recorded total minus all payments, however small they are.',
+    },
+  },
+  () => {
+    for (const [price, total] of [
+      [1, 1],
+      [9999, 9999],
+      [10_000, 9000],
+      [10_001, 9001],
+      [10_005, 9005],
+      [10_009, 9008],
+    ] as const)
+      checkAccepted([], place(price), placed(price, total), `Ana can’t order a ${euros(price)} lamp.`, 1);
+
+    for (const events of [
+      [],
+      ...shortSequences([paid(1), paid(2), shipped], { maxLength: 3, maxPerLength: 27 }),
+    ])
+      for (const total of [1, 3, 0]) {
+        const shipments = events.filter((event) => event === shipped).length;
+        // Not even the old rules shipped an order twice.
+        if (shipments > 1) continue;
+        const history = [placed(total || 4000, total), ...events];
+        const due = events.reduce((rest, event) => rest - ('cents' in event ? event.cents : 0), total);
+        const owes = `Ana owes ${due > 0 ? euros(due) : 'nothing'}`;
+        checkRejected(history, place(1), 'Ana’s order was placed a second time.', 1);
+        const tooMuch = Math.max(due, 0) + 1;
+        checkRejected(history, pay(tooMuch), `${owes}, but was charged ${euros(tooMuch)}.`, 2);
+        for (let cents = 1; cents <= due; cents++)
+          checkAccepted(history, pay(cents), paid(cents), `${owes}, but can’t pay ${euros(cents)}.`, 2);
+        if (shipments > 0) checkRejected(history, ship, 'Ana’s lamp was shipped twice.', 3);
+        else if (due > 0) checkRejected(history, ship, `${owes}, but her lamp was shipped.`, 3);
+        else checkAccepted(history, ship, shipped, `${owes}, but her lamp can’t be shipped.`, 3);
+      }
   },
 );

@@ -7,15 +7,27 @@ import {
   recordFault,
   recordStep,
   reloadSolution,
+  shortSequences,
+  skipSleeps,
 } from '#suite';
-import { assert, it } from 'vitest';
+import { assert, beforeEach, it } from 'vitest';
 import { LampShop, type BuyResult, type LampSold } from '#exercise/events/optimistic-concurrency';
+
+// A solution can wait before it retries.
+beforeEach(() => skipSleeps());
 
 const maxAttempts = 5;
 const lamps = (count: number) => (count === 1 ? 'one lamp' : `${count} lamps`);
 
 /** What happens to one of the solution's appends. A delayed one reaches the store after the next read. */
-type AppendFault = 'Bob is faster' | 'request lost' | 'response lost' | 'delayed';
+const appendFaults = [
+  'Bob is faster',
+  'request lost',
+  'response lost',
+  'delayed',
+  'lost, and Bob buys',
+] as const;
+type AppendFault = (typeof appendFaults)[number];
 
 interface Faults {
   readonly appends?: readonly AppendFault[];
@@ -74,11 +86,11 @@ function createShop(left: number, soldEarlier: number) {
             );
             nameLastStep(commandId);
             const fault = faults.appends?.[appends - 1];
-            if (fault === 'Bob is faster') sellElsewhere(`bob-${appends}`);
+            if (fault === 'Bob is faster' || fault === 'lost, and Bob buys') sellElsewhere(`bob-${appends}`);
             if (fault === 'delayed')
               delayed = () =>
                 recordFault(`The delayed append reaches the store: ${tryAppend(commandId, expectedVersion)}`);
-            const isHeld = fault === 'delayed' || fault === 'request lost';
+            const isHeld = fault === 'delayed' || fault === 'request lost' || fault === 'lost, and Bob buys';
             const outcome = isHeld ? 'not appended' : tryAppend(commandId, expectedVersion);
             const result = isHeld || fault === 'response lost' ? 'timeout' : outcome;
             (result === 'timeout' ? recordFault : recordStep)(
@@ -296,5 +308,29 @@ it(
     shop.sellToOthers(longHistory);
     shop.restart();
     await shop.buy('order-1');
+  },
+);
+
+it(
+  'sells the last lamps correctly through any mix of conflicts and timeouts',
+  {
+    meta: {
+      hint: [
+        'Does your code make the same checks after a timeout, after a conflict, after its last attempt and for a resent command?',
+        'After every read, look for the command’s ID first, and then check the stock. Each call to `buy` starts over.',
+      ],
+    },
+  },
+  async () => {
+    async function buyAndResend(left: number, appends: readonly AppendFault[]) {
+      const shop = createShop(left, 9);
+      await shop.buy('order-1', { appends });
+      await shop.buy('order-1');
+    }
+    for (const appends of shortSequences(appendFaults, { maxLength: 2, maxPerLength: 25 }))
+      for (let left = 1; left <= appends.length; left++) await buyAndResend(left, appends);
+    // No later attempt finds out what became of the last one.
+    const lost = Array.from({ length: maxAttempts - 1 }, (): AppendFault => 'request lost');
+    for (const last of appendFaults) await buyAndResend(1, [...lost, last]);
   },
 );

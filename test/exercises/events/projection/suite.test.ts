@@ -1,4 +1,11 @@
-import { assertRequirement, checkTwoInstances, manyCalls, recordCalls, recordStep } from '#suite';
+import {
+  assertRequirement,
+  checkTwoInstances,
+  manyCalls,
+  recordCalls,
+  recordStep,
+  shortSequences,
+} from '#suite';
 import { it } from 'vitest';
 import { RevenueByCity, type ShopEvent, type UserService } from '#exercise/events/projection';
 
@@ -254,5 +261,46 @@ it(
     shop.check('After many orders and Ana’s refund');
     shop.pay('Ana', manyCalls, 1500);
     shop.check('After many orders and Ana’s next payment', 1);
+  },
+);
+
+it(
+  'has the right rows after any short sequence of events',
+  {
+    meta: {
+      hint: 'Follow your fields through the list. Every cent counts, a user can move back, and orders aren’t paid in the order of their IDs.',
+    },
+  },
+  () => {
+    const choices = ['Ana pays', 'Bob pays', 'Ana moves', 'partial refund', 'full refund'] as const;
+    for (const steps of shortSequences(choices, { maxLength: 6, maxPerLength: 25 })) {
+      const shop = createShop();
+      shop.settle('Ana', 'Berlin');
+      shop.settle('Bob', 'Bonn');
+      shop.pay('Ana', 11, 2);
+      shop.check('After the payment', 1);
+      const orders = [{ id: 11, centsLeft: 2 }];
+      let moves = 0;
+      for (const step of steps) {
+        if (step === 'Ana moves') {
+          shop.settle('Ana', moves++ % 2 === 0 ? 'Bonn' : 'Berlin');
+          shop.check('After Ana’s move', 1);
+        } else if (step === 'Ana pays' || step === 'Bob pays') {
+          const [user, cents] = step === 'Ana pays' ? ['Ana', 2] : ['Bob', 1];
+          shop.pay(user, orders.length, cents);
+          orders.push({ id: orders.length, centsLeft: cents });
+          shop.check('After the last payment', 1);
+        } else {
+          const order = orders.filter(({ centsLeft }) => centsLeft > 0).at(step === 'full refund' ? -1 : 0);
+          if (order === undefined) continue;
+          const cents = step === 'full refund' ? order.centsLeft : 1;
+          order.centsLeft -= cents;
+          shop.refund(order.id, cents);
+          shop.check('After the last refund', 2);
+        }
+      }
+      shop.rebuild();
+      shop.check('After the rebuild', 3);
+    }
   },
 );

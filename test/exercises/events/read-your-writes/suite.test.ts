@@ -1,4 +1,11 @@
-import { assertRequirement, clearHistory, createProcess, nameLastStep, recordStep } from '#suite';
+import {
+  assertRequirement,
+  clearHistory,
+  createProcess,
+  nameLastStep,
+  recordStep,
+  shortSequences,
+} from '#suite';
 import { assert, it } from 'vitest';
 import { UserDirectory, type QueryResult } from '#exercise/events/read-your-writes';
 
@@ -24,6 +31,8 @@ interface Scenario {
   readonly catchUpAfterCall?: number;
   /** Leaves a slow response to a later test. */
   readonly allowsDelay?: boolean;
+  /** `readCheckpoint` doesn't return before this time, unless the checkpoint changes. */
+  readonly slowUntil?: number;
 }
 
 const ana = (position: number, at = 0, city = 'Bonn'): Query => ({ user: 'Ana', position, at, city });
@@ -35,12 +44,14 @@ async function check({
   progress = [],
   catchUpAfterCall,
   allowsDelay,
+  slowUntil = 0,
 }: Scenario): Promise<void> {
   let [now, checkpoint, calls, callsAtThisTime] = [0, firstCheckpoint, 0, 0];
   let waits: { seen: number; until: number; resume: () => void }[] = [];
   const responses = new Map<Query, { result: QueryResult; at: number }>();
   const errors: unknown[] = [];
   let caughtUpAt = Infinity;
+  const moves = queries.toSorted((one, other) => one.position - other.position);
 
   function resumeWaits() {
     const isOver = ({ seen, until }: (typeof waits)[number]) => seen !== checkpoint || until <= now;
@@ -77,9 +88,16 @@ async function check({
     (connect) =>
       new UserDirectory(
         connect('readModel', {
-          readCheckpoint: () => afterCall(checkpoint),
+          readCheckpoint() {
+            if (now >= slowUntil) return afterCall(checkpoint);
+            recordStep(`That call is slow, and returns at ${slowUntil} ms`);
+            const delay = new Promise<void>((resume) =>
+              waits.push({ seen: checkpoint, until: slowUntil, resume }),
+            );
+            return afterCall(delay.then(() => checkpoint));
+          },
           readAddress(user: string) {
-            const move = queries.findLast((query) => query.user === user && query.position <= checkpoint);
+            const move = moves.findLast((query) => query.user === user && query.position <= checkpoint);
             return afterCall(move?.city ?? 'Berlin');
           },
           waitForChange: (seen: number, timeoutMs: number) =>
@@ -103,7 +121,8 @@ async function check({
       const { address } = response.result;
       assertRequirement(
         1,
-        address === city,
+        // The address from a later move is recent enough too.
+        moves.some((move) => move.user === user && move.position >= position && move.city === address),
         typeof address === 'string'
           ? `${user} has moved to ${city}, but the page shows ${address}.`
           : `${user}’s page shows no address, because \`address\` isn’t a string. Is an \`await\` missing?`,
@@ -342,4 +361,34 @@ it(
     },
   },
   () => check({ queries: [ana(1)], firstCheckpoint: 0, progress: [[300, 1]] }),
+);
+
+it(
+  'counts a slow read toward the deadline',
+  {
+    meta: {
+      requirement: 3,
+      hint: 'Time can pass at every `await`. Compute the deadline before the first one, and the remaining time right before each wait.',
+    },
+  },
+  () => check({ queries: [ana(12)], slowUntil: 500 }),
+);
+
+it(
+  'responds to any two overlapping queries independently',
+  {
+    meta: {
+      hint: 'One user can have several queries waiting, even for the same position. Does one query use the position, the deadline or the result of another? Keep them in local variables.',
+    },
+  },
+  async () => {
+    const choices = [ana(11), { user: 'Bob', position: 12, city: 'Ulm' }, ana(13, 0, 'Kiel')];
+    for (const steps of shortSequences(choices, { maxLength: 2, maxPerLength: 9 }))
+      // 2300 ms is too late for the first query, but in time for the second.
+      for (const advancesAt of [900, 2300])
+        await check({
+          queries: steps.map((query, index) => ({ ...query, at: 500 * index })),
+          progress: [[advancesAt, 12]],
+        });
+  },
 );

@@ -5,6 +5,7 @@ import {
   longHistory,
   nameLastStep,
   recordFault,
+  recordStep,
 } from '#suite';
 import { assert, it } from 'vitest';
 import { OrderClient, type Order } from '#exercise/events/retry-with-backoff';
@@ -242,5 +243,67 @@ it(
     shop.goDownAgain();
     await shop.getOrders(7);
     shop.checkWaits(4);
+  },
+);
+
+/** Two calls in virtual time: for order 7 at 0 ms, and then for this one. @returns when each of them ended */
+async function timeTwoCalls(secondOrderId: number, secondAt: number): Promise<number[]> {
+  let [now, queries] = [0, 0];
+  const sleeps: { until: number; resume: () => void }[] = [];
+  const sleep = (ms: number) => new Promise<void>((resume) => sleeps.push({ until: now + ms, resume }));
+  async function get(orderId: number): Promise<Order> {
+    // Stops a solution that retries without waiting.
+    if (++queries > 20) await new Promise(() => {});
+    const isDown = now < (orderId === 7 ? 400 : 100);
+    recordStep(`At ${now} ms, a query for order ${orderId} ${isDown ? 'fails' : 'succeeds'}`);
+    if (isDown) throw new Error('The order service is down.');
+    return { orderId, item: items.get(orderId)! };
+  }
+  const client = new OrderClient({ get }, { sleep });
+  const endedAt = [Infinity, Infinity];
+  const errors: unknown[] = [];
+  for (const [call, orderId] of [7, secondOrderId].entries())
+    sleep(call * secondAt)
+      .then(async () => {
+        recordStep(`At ${now} ms, call ${call + 1} starts: \`getOrder(${orderId})\``);
+        await client.getOrder(orderId);
+        endedAt[call] = now;
+      })
+      .catch((error: unknown) => errors.push(error));
+  while (sleeps.length > 0 && now < 60_000) {
+    const next = sleeps.sort((one, other) => one.until - other.until).shift()!;
+    now = next.until;
+    next.resume();
+    for (let microtask = 0; microtask < 100; microtask++) await undefined;
+    if (errors.length > 0) throw errors[0];
+  }
+  return endedAt;
+}
+
+it(
+  'keeps each call’s schedule when calls overlap, even for the same order',
+  {
+    meta: {
+      requirement: 4,
+      hint: [
+        'Does one call wait for another, or change its delay?',
+        'Give each call its own loop, with the delay in a local variable. Share nothing between calls, not even by order ID.',
+      ],
+    },
+  },
+  async () => {
+    for (const [orderId, at, endsAt] of [
+      [7, 0, 700],
+      [7, 150, 450],
+      [8, 50, 150],
+    ] as const) {
+      clearHistory();
+      const endedAt = await timeTwoCalls(orderId, at);
+      for (const [call, expected] of [700, endsAt].entries())
+        assert(
+          endedAt[call] === expected,
+          `With its own backoff, call ${call + 1} would get its order at ${expected} ms, but it ${endedAt[call] === Infinity ? 'didn’t return' : `returned at ${endedAt[call]} ms`}.`,
+        );
+    }
   },
 );

@@ -1,4 +1,5 @@
 import {
+  clearHistory,
   createProcess,
   forEachFault,
   nameLastStep,
@@ -41,7 +42,7 @@ function createShop(fault?: InjectedFault) {
   );
 
   /** @returns whether the handler finished without throwing */
-  async function deliver(orderId: number): Promise<boolean> {
+  async function deliver(orderId: number, ownFault = fault): Promise<boolean> {
     const step = `OrderPaid arrives${unacknowledged.has(orderId) ? ' again' : ''} for order ${orderId}`;
     unacknowledged.add(orderId);
     let hasReturned = false;
@@ -51,7 +52,7 @@ function createShop(fault?: InjectedFault) {
         await instance.onOrderPaid({ type: 'OrderPaid', orderId });
         hasReturned = true;
       },
-      fault,
+      ownFault,
     );
     return hasReturned;
   }
@@ -252,4 +253,45 @@ it(
         'Order 7 is unfinished, and nobody is alerted, because `onOrderPaid` hid the error.',
       );
     }),
+);
+
+it(
+  'keeps both guarantees when a redelivery fails too',
+  {
+    meta: {
+      requirement: 3,
+      hint: [
+        'What does your code assume about earlier deliveries? Another order can arrive before a redelivery, and any call can fail again.',
+        'Treat every delivery alike: query the store, ship if needed, publish, and acknowledge. Stop at the first error.',
+      ],
+    },
+  },
+  async () => {
+    async function finishAndCheck(shop: ReturnType<typeof createShop>, orderId: number) {
+      if (!shop.isAcknowledged(orderId)) await shop.deliverUntilAcknowledged(orderId);
+      shop.checkShippedOnce(orderId);
+      shop.checkAnnounced(orderId);
+      shop.checkAcknowledged(orderId);
+    }
+    // Each interrupts a typical first delivery once its shipment is saved. Every pair of faults would be too slow.
+    for (const [kind, call] of [
+      ['crash', 2],
+      ['error', 3],
+    ] as const)
+      await forEachFault('error', async (second) => {
+        const shop = createShop();
+        await shop.deliver(7, { kind, call, wasReached: false });
+        await shop.deliver(8);
+        await shop.deliver(7, second);
+        for (const orderId of [7, 8]) await finishAndCheck(shop, orderId);
+      });
+
+    clearHistory();
+    const shop = createShop();
+    for (let count = 0; count < 5; count++) {
+      await shop.deliver(7, { kind: 'error', call: 1, wasReached: false });
+      if (shop.isAcknowledged(7)) break;
+    }
+    await finishAndCheck(shop, 7);
+  },
 );

@@ -4,6 +4,7 @@ import {
   forEachFault,
   recordStep,
   reloadSolution,
+  shortSequences,
   type InjectedFault,
 } from '#suite';
 import { assert, it } from 'vitest';
@@ -45,6 +46,10 @@ function createShop() {
     moveAna(address: string) {
       recordStep(`Ana moves to ${address}`);
       addresses.set('ana', address);
+    },
+    orderLamp(orderId: number, status: 'placed' | 'paid') {
+      recordStep(`Ana ${status === 'placed' ? 'places' : 'pays for'} order ${orderId}`);
+      orders.set(orderId, { status, userId: 'ana', item: 'lamp' });
     },
     cancel(orderId: number) {
       recordStep(`Ana cancels order ${orderId}`);
@@ -268,4 +273,75 @@ it(
     assertRequirement(1, address !== undefined, 'Ana paid for order 9, but it was never shipped.');
     assert(address === 'Kiel', `Ana has moved to Kiel, but her chair went to ${address}.`);
   },
+);
+
+it(
+  'handles two orders, a move and a cancellation in any order',
+  {
+    meta: {
+      hint: 'Does an earlier event change what your code does with the last one? Only `OrderPaid` sends and announces a parcel, and only the current order and address decide how.',
+    },
+  },
+  async () => {
+    for (const steps of shortSequences([7, 10, 'move', 'cancel'] as const, {
+      maxLength: 2,
+      maxPerLength: 16,
+    })) {
+      // Each event arrives once, and a move shows only in a later parcel.
+      if (new Set(steps).size < steps.length || steps.at(-1) === 'move') continue;
+      const { cancel, deliver, moveAna, orderLamp, shipments, published } = createShop();
+      let [address, isCanceled] = ['Berlin', false];
+      async function check(type: OrderEvent['type'], id: number) {
+        await deliver(type, id);
+        const isVoid = id === 7 && isCanceled;
+        const due = type === 'OrderPaid' && !isVoid ? 1 : 0;
+        const [parcels, events] = [shipments.splice(0), published.splice(0)];
+        const should = `\`${type}\` for order ${id} should lead to ${due ? 'one' : 'no'}`;
+        assertRequirement(
+          isVoid ? 2 : 1,
+          parcels.length === due,
+          `${should} parcel, but the warehouse sent ${parcels.length}.`,
+        );
+        for (const { address: to } of parcels)
+          assertRequirement(2, to === address, `Ana lives in ${address}, but her lamp went to ${to}.`);
+        const bills = events.filter((event) => event.type === 'OrderShipped').length;
+        assertRequirement(3, bills === due, `${should} \`OrderShipped\`, but you published ${bills}.`);
+      }
+      for (const step of steps) {
+        if (step === 'move') moveAna((address = 'Kiel'));
+        else if (step === 'cancel') {
+          cancel(7);
+          isCanceled = true;
+          await check('OrderCanceled', 7);
+        } else if (step === 10) {
+          orderLamp(10, 'placed');
+          await check('OrderPlaced', 10);
+          orderLamp(10, 'paid');
+          await check('OrderPaid', 10);
+        } else await check('OrderPaid', 7);
+      }
+    }
+  },
+);
+
+it(
+  'doesn’t let an error send a parcel to an old address, or stop the next order',
+  {
+    meta: {
+      hint: 'Find the call that throws. Let its error propagate, and keep nothing in a field that a later order depends on.',
+    },
+  },
+  () =>
+    forEachFault('error', async (error) => {
+      const { deliver, moveAna, shipments } = createShop();
+      await deliver('OrderPaid', 7);
+      moveAna('Kiel');
+      await deliver('OrderPaid', 9, error);
+      if (!error.wasReached) return;
+      for (const { address } of shipments.filter(({ orderId }) => orderId === 9))
+        assertRequirement(2, address === 'Kiel', `Ana has moved to Kiel, but her chair went to ${address}.`);
+      await deliver('OrderPaid', 8);
+      const isShipped = shipments.some(({ orderId }) => orderId === 8);
+      assertRequirement(1, isShipped, 'Bob paid for order 8, but it was never shipped.');
+    }),
 );

@@ -61,6 +61,8 @@ it(
   () => {
     checkOrder(v2InEuros, 1999, 'EUR');
     checkOrder(v2InFrancs, 5250, 'CHF');
+    checkOrder({ schemaVersion: 2, orderId: 12, cents: 0, currency: 'EUR' }, 0, 'EUR');
+    checkOrder({ schemaVersion: 2, orderId: 13, cents: 1, currency: 'CHF' }, 1, 'CHF');
   },
 );
 

@@ -1,4 +1,5 @@
 import {
+  assertRequirement,
   clearHistory,
   copyWithClasses,
   createProcess,
@@ -9,10 +10,11 @@ import {
   nameLastStep,
   recordFault,
   recordStep,
+  shortSequences,
   type InjectedFault,
   type RecordedStep,
 } from '#suite';
-import { assert, beforeEach, expect, it } from 'vitest';
+import { assert, beforeEach, it } from 'vitest';
 import {
   WalletService,
   type Command,
@@ -121,12 +123,19 @@ function createChecker() {
       const upToIt = possible.map((order) => order.slice(0, order.indexOf(command) + 1));
       const correct = upToIt.map((order) => execute(order).get(command)!);
       const had = anyOf(upToIt.map((order) => money(balanceAfter(order.slice(0, -1), command.account))));
+      const requirement = isAboutResults ? 1 : undefined;
       if (correct.some(({ outcome }) => outcome === result.outcome))
-        expect.fail(
+        failRequirement(
+          requirement,
           `${command.account} was told the wrong balance. ${name} was ${textOf(result)}, but should have been ${anyOf(correct.map(textOf))}.${explain(result.balance, command.account, upToIt)}`,
         );
-      assert(command.type === 'withdraw', `${name} was rejected, although a deposit can’t overdraw.`);
-      expect.fail(
+      assertRequirement(
+        requirement,
+        command.type === 'withdraw',
+        `${name} was rejected, although a deposit can’t overdraw.`,
+      );
+      failRequirement(
+        requirement,
         result.outcome === 'accepted'
           ? `${command.account}’s account is overdrawn. ${name} was accepted, although only ${had} was left.`
           : `${name} was rejected, although ${command.account} had ${had} before it. The response shows a balance of ${money(result.balance)}.`,
@@ -1037,5 +1046,46 @@ it(
       await b.update();
       await query();
     });
+  },
+);
+
+it(
+  'handles any short sequence of commands, retries, updates and restarts',
+  {
+    meta: {
+      hint: 'Execute the log’s entries by hand, from empty accounts. At which step does an instance or the store first disagree with you?',
+    },
+  },
+  async () => {
+    // Each check names its own requirement.
+    isAboutResults = true;
+    const choices = (
+      ['deposit', 'withdraw', 'gift', 'retry', 'update', 'restart', 'lose store'] as const
+    ).flatMap((action) => (['a', 'b'] as const).map((on) => ({ action, on })));
+    // Out of order, and some begin with another.
+    const ids = ['k11', 'k1', 'k9', 'k10', 'k2'];
+    for (const steps of shortSequences(choices, { maxLength: ids.length, maxPerLength: 14 })) {
+      const wallet = createWallet();
+      const startAll = async () => {
+        for (const instance of [wallet.a, wallet.b]) await instance.start();
+      };
+      await startAll();
+      const sent: Command[] = [];
+      for (const { action, on } of steps) {
+        if (action === 'retry') await wallet[on].send(...sent);
+        else if (action === 'update') await updateAndQuery(on)(wallet);
+        else if (action === 'restart') await wallet[on].start();
+        else if (action === 'lose store') {
+          wallet.loseStore();
+          await startAll();
+        } else {
+          const id = ids[sent.length]!;
+          sent.push(action === 'gift' ? deposit(id, 2, 'Anabel') : { deposit, withdraw }[action](id, 1));
+          await wallet[on].send(sent.at(-1)!);
+        }
+      }
+      await wallet.b.update();
+      await wallet.query(['Ana', 'Anabel']);
+    }
   },
 );
