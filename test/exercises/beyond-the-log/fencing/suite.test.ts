@@ -69,6 +69,9 @@ function createDatabase() {
   return {
     send,
     latest: () => latest,
+    checkPrice(euros: number) {
+      if (disk.price !== euros) fail(`The lamp should cost €${euros}, but the disk says €${disk.price}.`);
+    },
     restart() {
       steps.push({ text: 'The database restarts', isKey: true });
       database = start();
@@ -218,5 +221,27 @@ it(
           else database.send(action[0]!, action[1]);
       }
     }
+  },
+);
+
+it(
+  'changes nothing after a crash in the middle of a former leader’s request',
+  {
+    meta: {
+      requirement: 3,
+      hint: 'What has n1’s request saved? A crash can come before you undo that, so check the token before you save anything.',
+    },
+  },
+  () => {
+    for (const euros of [10, undefined])
+      for (let index = 0; ; index++) {
+        const database = createDatabase();
+        database.send(2, 110);
+        database.send(1, euros);
+        if (!database.crashAfterSave(index)) break;
+        database.checkPrice(110);
+        database.send(1, 10);
+        database.send(2);
+      }
   },
 );

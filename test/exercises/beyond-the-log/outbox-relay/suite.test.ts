@@ -1,4 +1,5 @@
 import {
+  assertRequirement,
   clearHistory,
   createProcess,
   forEachFault,
@@ -7,6 +8,7 @@ import {
   recordFault,
   recordStep,
   reloadSolution,
+  shortSequences,
   type InjectedFault,
 } from '#suite';
 import { assert, it } from 'vitest';
@@ -46,14 +48,13 @@ function omitEarlierSteps(): void {
 }
 
 /** A database with this log, a broker, and a relay that resumes from its checkpoint after each crash. */
-function createBank(entries: Entry[]) {
+function createBank(entries: Entry[], checkpoint = 0) {
   const log = logOf(entries);
   /** Event → the entry at which it was first published. */
   const received = new Map<string, number>();
-  let checkpoint = 0;
-  let resumedAt = 1;
+  let resumedAt = checkpoint + 1;
   /** The last entry that the current relay has received. */
-  let position = 0;
+  let position = checkpoint;
   let callCount = 0;
   /** The first call after which a crash would lose a row, the position of that row, and where the loss shows. */
   let unsafeCall: { call: number; row: number; end: number } | undefined;
@@ -111,7 +112,7 @@ function createBank(entries: Entry[]) {
 
   return {
     restart,
-    firstEvent: () => [...received.keys()][0],
+    events: () => [...received.keys()],
     unsafeCall: () => unsafeCall,
     retained: () => position - checkpoint,
     async readUpTo(end = log.length, fault?: InjectedFault) {
@@ -323,7 +324,7 @@ it(
       await bank.readUpTo(entries.length, fault);
       bank.checkEvents();
       assert(
-        bank.firstEvent() === opened,
+        bank.events()[0] === opened,
         `The shop received “${credited}” before “${opened}”, which was written first.`,
       );
     }
@@ -399,5 +400,61 @@ it(
     bank.restart();
     await bank.readUpTo();
     bank.checkEvents();
+  },
+);
+
+it(
+  'advances the checkpoint when each transaction has ten entries',
+  {
+    meta: {
+      requirement: 3,
+      hint: 'How many entries can pass between two of your checkpoints? The limit is on entries, and not on transactions or events.',
+    },
+  },
+  () =>
+    checkRetention(
+      repeat(11, (txId) => [
+        write(txId, `Payment ${txId}`),
+        ...repeat(8, () => [update(txId)]),
+        commit(txId),
+      ]),
+    ),
+);
+
+it(
+  'loses no event after short sequences of entries and a restart',
+  {
+    meta: {
+      requirement: 2,
+      hint: 'Which buffered row is the oldest at each step? Keep the rows in the log’s order, and the checkpoint before all of them. `sort()` without a comparison function puts 100 before 99.',
+    },
+  },
+  async () => {
+    // The two open rows are entries 99 and 100, which are in the opposite order as text, and by transaction ID.
+    const deleted = repeat(49, (txId) => [update(txId), commit(txId)]);
+    const start = [...deleted, write(52, 'Ana paid'), write(51, 'Ben paid')];
+    const choices = [
+      [write(52, 'Ana got a receipt')],
+      [commit(52)],
+      [rollback(51)],
+      [update(53), commit(53)],
+    ];
+    for (const steps of shortSequences(choices, { maxLength: 2, maxPerLength: 16 })) {
+      const entries = [...start];
+      const isOpen = (txId: number) =>
+        !entries.some((entry) => entry.txId === txId && entry.type !== 'write');
+      for (const entry of new Set(steps.flat())) if (isOpen(entry.txId)) entries.push(entry);
+      const bank = createBank([...entries, ...[51, 52].filter(isOpen).map(commit)], deleted.length);
+      recordStep(`The relay resumes at entry ${deleted.length + 1}`);
+      await bank.readUpTo(entries.length);
+      bank.restart();
+      await bank.readUpTo();
+      bank.checkEvents();
+      assertRequirement(
+        1,
+        bank.events().find((event) => event.startsWith('Ana')) === 'Ana paid',
+        'The shop received “Ana got a receipt” before “Ana paid”, which was written first.',
+      );
+    }
   },
 );

@@ -8,10 +8,18 @@ import {
   recordFault,
   recordStep,
   reloadSolution,
+  shortSequences,
+  skipSleeps,
   type InjectedFault,
 } from '#suite';
-import { assert, it } from 'vitest';
+import { assert, beforeEach, it, vi } from 'vitest';
 import { OrderService, type Order, type OrderEvent } from '#exercise/beyond-the-log/publish-with-an-outbox';
+
+/** The task sets no deadline, so a relay can back off for a minute, plus some jitter. */
+const maxIdleTicks = 90;
+
+// It can measure that time with a clock or a timer.
+beforeEach(() => skipSleeps('Date', 'performance'));
 
 interface Tables {
   orders: Order[];
@@ -74,7 +82,30 @@ function createShop(fault?: InjectedFault) {
     service.run(step, call, fault).catch((error: unknown) => {
       if (!isBrokerDown || (error instanceof Error && error.name === 'AssertionError')) throw error;
     });
-  const tick = () => run('The timer calls `relay`', (instance) => instance.relay());
+  /** The history without its calls. It replaces one that a long wait has filled with them. */
+  const summary: string[] = [];
+  function note(step: string): string {
+    if (summary.at(-1) !== step) summary.push(step);
+    return step;
+  }
+  function tick() {
+    vi.advanceTimersByTime(1_000);
+    note('The timer calls `relay` every second');
+    return run('The timer calls `relay`', (instance) => instance.relay());
+  }
+  /** Runs the relay until this count is 0, or has stopped falling. */
+  async function waitFor(remaining: () => number) {
+    for (let idle = 0, lowest = remaining(); lowest > 0 && idle < maxIdleTicks; idle++) {
+      await tick();
+      if (remaining() < lowest) [idle, lowest] = [0, remaining()];
+    }
+    // After an injected fault, the calls around it matter.
+    if (remaining() === 0 || fault?.wasReached) return;
+    clearHistory();
+    for (const step of [...summary, `After ${maxIdleTicks} seconds, the outbox still isn’t empty`])
+      recordStep(step);
+    await tick();
+  }
 
   return {
     published,
@@ -82,18 +113,18 @@ function createShop(fault?: InjectedFault) {
     isOutboxEmpty: () => committed.outbox.length === 0,
     /** @returns whether the request succeeded */
     async order(orderId: number, item: string): Promise<boolean> {
-      await run(`Ana orders a ${item}`, async (instance) => {
+      await run(note(`Ana orders a ${item}`), async (instance) => {
         await instance.placeOrder({ orderId, item });
         confirmedToCustomer.push({ orderId, item });
       });
       return confirmedToCustomer.at(-1)?.orderId === orderId;
     },
     setBrokerDown(isDown: boolean) {
-      recordFault(isDown ? 'The broker goes down' : 'The broker is back');
+      recordFault(note(isDown ? 'The broker goes down' : 'The broker is back'));
       isBrokerDown = isDown;
     },
     restart() {
-      recordFault('The service restarts');
+      recordFault(note('The service restarts'));
       service.restart();
     },
     /** Runs the relay until the outbox is empty, or clearly never will be. A relay can take one event at a time. */
@@ -101,16 +132,27 @@ function createShop(fault?: InjectedFault) {
       let runsLeft = committed.outbox.length + 2;
       do await tick();
       while (committed.outbox.length > 0 && --runsLeft > 0);
+      await waitFor(() => committed.outbox.filter(({ orderId }) => !published.includes(orderId)).length);
     },
-    checkSaved() {
+    waitForEmptyOutbox: () => waitFor(() => committed.outbox.length),
+    checkSaved(requirement?: number) {
       for (const { orderId, item } of confirmedToCustomer) {
         const saved = savedAs(orderId);
-        assert(
+        assertRequirement(
+          requirement,
           saved.length > 0,
           `Ana was told that order ${orderId} succeeded, but it isn’t in the database.`,
         );
-        assert(saved.length === 1, `Order ${orderId} was saved ${saved.length} times.`);
-        assert(saved[0]!.item === item, `Ana ordered a ${item}, but the database says “${saved[0]!.item}”.`);
+        assertRequirement(
+          requirement,
+          saved.length === 1,
+          `Order ${orderId} was saved ${saved.length} times.`,
+        );
+        assertRequirement(
+          requirement,
+          saved[0]!.item === item,
+          `Ana ordered a ${item}, but the database says “${saved[0]!.item}”.`,
+        );
       }
     },
     /** @param requirement the one that a missing event violates, if it isn't the test's own */
@@ -279,5 +321,53 @@ it(
     shop.setBrokerDown(false);
     await shop.settle();
     shop.checkPublished();
+  },
+);
+
+it(
+  'keeps the rules for short sequences of orders, outages and restarts',
+  {
+    meta: {
+      hint: 'What does an earlier step leave behind, in a field or in the outbox? Save every order with its event, and let the relay publish and then delete whatever is in the outbox.',
+    },
+  },
+  async () => {
+    const choices = ['order', 'tick', 'outage', 'restart'] as const;
+    for (const steps of shortSequences(choices, { maxLength: 2, maxPerLength: 16 })) {
+      const shop = createShop();
+      let orderId = 11;
+      const order = async () =>
+        assertRequirement(
+          1,
+          await shop.order(--orderId, 'lamp'),
+          'Ana’s request failed while the broker was down.',
+        );
+      for (const step of [...steps, 'order']) {
+        if (step === 'order') await order();
+        else if (step === 'tick') await shop.tick();
+        else if (step === 'restart') shop.restart();
+        else {
+          shop.setBrokerDown(true);
+          await shop.tick();
+          await order();
+          shop.setBrokerDown(false);
+        }
+      }
+      shop.checkSaved(1);
+      await shop.settle();
+      shop.checkPublished(2);
+      // A duplicate is harmless, so only an event that comes after every restart is a bug.
+      let count = 0;
+      for (let restarts = 0; restarts < 3; restarts++) {
+        count = shop.published.length;
+        if (restarts > 0) shop.restart();
+        await shop.waitForEmptyOutbox();
+      }
+      assertRequirement(
+        2,
+        shop.published.length === count,
+        `The email service keeps receiving order ${shop.published.at(-1)}, minutes after the broker confirmed it.`,
+      );
+    }
   },
 );

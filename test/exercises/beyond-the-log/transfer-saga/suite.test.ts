@@ -1,4 +1,5 @@
 import {
+  assertRequirement,
   clearHistory,
   createProcess,
   dependentTest,
@@ -7,10 +8,15 @@ import {
   recordFault,
   recordStep,
   reloadSolution,
+  shortSequences,
+  skipSleeps,
   type InjectedFault,
 } from '#suite';
-import { assert, it } from 'vitest';
+import { assert, beforeEach, it } from 'vitest';
 import { Coordinator, type Outcome, type Transfer } from '#exercise/beyond-the-log/transfer-saga';
+
+// A solution can wait before it retries.
+beforeEach(() => skipSleeps());
 
 /** Dora's account is closed. The others start with €100. */
 const shardOf: Record<string, string> = { Ana: 'Berlin', Cem: 'Berlin', Ben: 'Paris', Dora: 'Paris' };
@@ -30,6 +36,8 @@ function createBank(outage?: Outage) {
   const outcomes = new Map<string, Outcome>();
   const saved = new Map<string, Transfer>();
   let stepCount = 0;
+  /** The one that a wrong balance violates, if it isn't the test's own. */
+  let requirement: number | undefined;
   clearHistory();
   recordStep('Ana and Cem in Berlin, and Ben in Paris, have €100 each. Dora’s account in Paris is closed');
 
@@ -50,7 +58,8 @@ function createBank(outage?: Outage) {
     if (outcome === 'done') balances.set(account, balance! + change);
     else explain(`${shard} rejects that`);
     outcomes.set(`${shard} ${stepId}`, outcome);
-    assert(
+    assertRequirement(
+      requirement,
       surplus() <= 0,
       `The bank has created €${surplus()} from nothing, and ${account} can already spend it. The balances are: ${describe(balances)}.`,
     );
@@ -90,6 +99,8 @@ function createBank(outage?: Outage) {
 
   return {
     stepCount: () => stepCount,
+    setRequirement: (position?: number) => void (requirement = position),
+    startOutage: (count: number) => void (outage = { from: stepCount + 1, count, lost: 'request' }),
     transfer: (transfers: Transfer[], fault?: InjectedFault) =>
       coordinator.run(
         transfers.map(({ from, to, euros }) => `${from} sends ${to} €${euros}`).join(', while '),
@@ -107,14 +118,22 @@ function createBank(outage?: Outage) {
     /** Each alternative is a list of the transfers that have taken effect. */
     check(...alternatives: Transfer[][]) {
       const actual = describe(balances);
-      assert(surplus() === 0, `€${-surplus()} has vanished. The balances are: ${actual}.`);
+      assertRequirement(
+        requirement,
+        surplus() === 0,
+        `€${-surplus()} has vanished. The balances are: ${actual}.`,
+      );
       const allowed = alternatives.map((transfers) => {
         const expected = new Map([...balances.keys()].map((account) => [account, 100]));
         for (const { from, to, euros } of transfers)
           expected.set(from, expected.get(from)! - euros).set(to, expected.get(to)! + euros);
         return describe(expected);
       });
-      assert(allowed.includes(actual), `The balances should be ${allowed[0]}, but they are ${actual}.`);
+      assertRequirement(
+        requirement,
+        allowed.includes(actual),
+        `The balances should be ${allowed[0]}, but they are ${actual}.`,
+      );
     },
   };
 }
@@ -347,4 +366,67 @@ it(
         );
       });
   },
+);
+
+it(
+  'keeps the rules for short sequences of transfers and a restart',
+  {
+    meta: {
+      hint: 'Which step is missing, or was taken for a duplicate? Each needs an ID of its own, whatever the accounts are. Join the transfer’s ID and the name of the step with a separator.',
+    },
+  },
+  async () => {
+    const choices = [
+      toDora,
+      { ...toBen, to: 'Ana' },
+      { ...toBen, to: 'Cem', euros: 100 },
+      { ...toBen, from: 'Cem', to: 'Ana', euros: 101 },
+    ];
+    for (const steps of shortSequences(choices, { maxLength: 2, maxPerLength: 16 })) {
+      const bank = createBank();
+      const completed: Transfer[] = [];
+      const balanceOf = (account: string) =>
+        completed.reduce(
+          (sum, { from, to, euros }) => sum + (to === account ? euros : 0) - (from === account ? euros : 0),
+          100,
+        );
+      for (const [index, step] of [...steps, ...steps].entries()) {
+        if (index === steps.length) await bank.recover();
+        const hasFunds = step.euros <= balanceOf(step.from);
+        // A transfer to oneself can only lose or create money, which the task forbids above its list.
+        bank.setRequirement(step.from === step.to ? undefined : hasFunds && step === toDora ? 2 : 1);
+        await bank.transfer([{ ...step, id: index === 0 ? 't1' : `t1${index}` }]).catch((error: unknown) => {
+          // A coordinator can reject a transfer to the sender's own account, as long as it loses no money.
+          if (step.from !== step.to || (error instanceof Error && error.name === 'AssertionError'))
+            throw error;
+        });
+        if (hasFunds && step !== toDora) completed.push(step);
+        bank.check(completed);
+      }
+    }
+  },
+);
+
+it(
+  'finishes two transfers of one sender when it recovers during an outage',
+  {
+    meta: {
+      requirement: 4,
+      hint: 'Does `recover` treat each saved transfer like a new one? Retry its steps without a limit, and delete it at its end.',
+    },
+  },
+  () =>
+    forEachFault('crash', async (crash) => {
+      const bank = createBank();
+      await bank.transfer([toBen, { ...toDora, id: 't11' }], crash);
+      bank.startOutage(12);
+      await bank.recover();
+      bank.check([toBen], []);
+      const before = bank.stepCount();
+      await bank.recover();
+      assert(
+        bank.stepCount() === before,
+        '`recover` had returned, but the next restart sent steps of Ana’s transfers again.',
+      );
+    }),
 );
