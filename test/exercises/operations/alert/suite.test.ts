@@ -25,14 +25,34 @@ function rotate(run: MetricRun, places: number): MetricRun {
   };
 }
 
-/** Watches a recording with each server in each role. */
-function watch(name: MetricRunName): void {
-  const run = metricRuns.find((each) => each.name === name)!;
-  for (const places of [0, 1, 2]) watchRun(rotate(run, places));
+const recording = (name: MetricRunName) => metricRuns.find((each) => each.name === name)!;
+
+/** A harmless recording, and then another. Disk usage starts over, so that it stays at a harmless level. */
+function join(first: MetricRun, second: MetricRun): MetricRun {
+  const { length } = first.samples;
+  const { leaderChanges } = first.samples.at(-1)!;
+  return {
+    ...second,
+    incidentStart: second.incidentStart === null ? null : length + second.incidentStart,
+    phases: [...first.phases, ...second.phases.map(([from, what]) => [length + from, what] as const)],
+    samples: [
+      ...first.samples,
+      ...second.samples.map((sample) => ({ ...sample, leaderChanges: leaderChanges + sample.leaderChanges })),
+    ],
+  };
 }
 
-/** Evaluates the alert after every second of a recording, until it fires. */
-function watchRun(run: MetricRun): void {
+/** Watches a recording with each server in each role. */
+function watch(name: MetricRunName): void {
+  for (const places of [0, 1, 2]) watchRun(rotate(recording(name), places));
+}
+
+/**
+ * Evaluates the alert after every second of a recording, until it fires.
+ *
+ * @param ignoredSeconds how long to ignore false alarms, in a test that isn't about them
+ */
+function watchRun(run: MetricRun, ignoredSeconds = 0): void {
   const { samples, incidentStart } = run;
   const latest = incidentStart === null ? samples.length : incidentStart + inTime;
   const metricsAt = (seconds: readonly number[]) =>
@@ -41,7 +61,7 @@ function watchRun(run: MetricRun): void {
       .map((second) => `${second} s: ${describeSample(samples[second - 1]!)}`)
       .join('\n');
   for (let second = 1; second <= latest; second += 1) {
-    if (!shouldPage(samples.slice(0, second))) continue;
+    if (!shouldPage(samples.slice(0, second)) || second <= ignoredSeconds) continue;
     if (incidentStart !== null && second >= incidentStart) return;
     expect.fail(
       `Your alert woke the on-call engineer for nothing at ${second} s, when ${describePhase(run, second)}.\n${metricsAt([-4, -3, -2, -1, 0].map((offset) => second + offset))}`,
@@ -121,4 +141,32 @@ it(
     },
   },
   () => watch('disk-full'),
+);
+
+it(
+  'stays silent when the report runs a second time',
+  {
+    meta: {
+      requirement: 2,
+      hint: 'The report runs at 40 s and at 140 s. Does the first run still count during the second? Look only at recent samples, or reset your count when the metrics recover.',
+    },
+  },
+  () => watchRun(join(recording('burst'), recording('burst'))),
+);
+
+it(
+  'pages for a problem that starts a minute after an upgrade',
+  {
+    meta: {
+      requirement: 1,
+      hint: 'An upgrade ended at 86 s, and made n3 the leader. Does your alert still depend on what happened then, or earlier? Look only at recent samples, and note that `leaderChanges` is a total.',
+    },
+  },
+  () => {
+    for (const name of ['slow-disk', 'partitioned', 'disk-full'] as const) {
+      // The upgrade leaves n3 as the leader.
+      const run = join(recording('upgrade'), rotate(recording(name), 2));
+      watchRun(run, run.incidentStart! - 1);
+    }
+  },
 );

@@ -1,4 +1,4 @@
-import { failWithCause } from '#suite';
+import { failWithCause, shortSequences } from '#suite';
 import { it } from 'vitest';
 import { Ledger, type Entry } from '#exercise/operations/version-gate';
 
@@ -11,14 +11,18 @@ const upgradeAll = (release: number) => cluster.map((member) => announce(member,
 
 function formatEntry(entry: Entry): string {
   if (entry.kind === 'announce') return `${entry.member} announces release ${entry.release}`;
+  if (entry.kind === 'pay' && entry !== pay) return `Ana pays a larger amount, ${entry.cents}¢`;
   return entry.kind === 'pay' ? 'Ana pays' : `The operator submits “activate ${entry.version}”`;
 }
 
-/** Applies the log to a new replica with this release. Under version N, the fee is N cents. */
+/** Under version N, the fee is N cents, or ten times that for a large payment. */
+const feeFor = (cents: number, version: number) => (cents >= 1000 ? 10 * version : version);
+
+/** Applies the log to a new replica with this release. */
 function replay(log: readonly Entry[], release: number, members = cluster): void {
   const ledger = new Ledger([...members], {
     number: release,
-    feeFor: (_, version) => Math.min(version, release),
+    feeFor: (cents, version) => feeFor(cents, Math.min(version, release)),
   });
   const announced = new Map(members.map((member) => [member, 1]));
   let version = 1;
@@ -68,9 +72,9 @@ function replay(log: readonly Entry[], release: number, members = cluster): void
       fail(
         `A replica with release ${release} diverges silently: it books ${fee}¢ where the others book ${version}¢. It doesn’t have version ${version}, and should have stopped.`,
       );
-    else if (fee !== version)
+    else if (fee !== feeFor(entry.cents, version))
       fail(
-        `Ana’s receipt says ${version}¢, but this replica books ${fee}¢. Version ${version} is active, because ${why}.`,
+        `Ana’s receipt says ${feeFor(entry.cents, version)}¢, but this replica books ${fee}¢. Version ${version} is active, because ${why}.`,
       );
   }
 }
@@ -195,5 +199,38 @@ it(
       logs = logs.flatMap((log) => entries.map((entry) => [...log, entry]));
       for (const log of logs) for (const release of [3, 2]) replay([...log, pay], release, members);
     }
+  },
+);
+
+it(
+  'charges each payment the fee for its own amount',
+  {
+    meta: {
+      requirement: 1,
+      hint: 'Do all payments have the same fee? Call `feeFor` for each, with `entry.cents` and the active version, and add the result to `totalFees`.',
+    },
+  },
+  () => replay([pay, { kind: 'pay', cents: 1300 }, pay, pay], 1),
+);
+
+it(
+  'keeps the active version through short sequences of rollbacks and activations',
+  {
+    meta: {
+      requirement: 3,
+      hint: 'Can a rollback undo an activation? An announcement changes only `releases`. Ignore an `activate` unless its version is higher than the active one, and every member supports it.',
+    },
+  },
+  () => {
+    const upgrade = [announce('n1', 2), announce('n2', 2), activate(2)];
+    const entries = [
+      pay,
+      announce('n1', 1),
+      announce('n2', 1),
+      announce('n2', 3),
+      ...[1, 2, 3].map(activate),
+    ];
+    for (const log of shortSequences(entries, { maxLength: 3, maxPerLength: 343 }))
+      replay([...upgrade, ...log, pay], 2, ['n1', 'n2']);
   },
 );
