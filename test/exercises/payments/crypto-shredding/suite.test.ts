@@ -1,4 +1,4 @@
-import { assertRequirement, clearHistory, manyCalls, recordStep } from '#suite';
+import { assertRequirement, clearHistory, manyCalls, recordStep, shortSequences } from '#suite';
 import { assert, it } from 'vitest';
 import { Bank, type Entry } from '#exercise/payments/crypto-shredding';
 
@@ -42,8 +42,9 @@ function createCluster() {
       });
     },
     pay(from: string, to: string, cents: number, note: string, times = 1): void {
+      const hasNamesake = [...names].some(([id, name]) => id !== from && name === names.get(from));
       recordStep(
-        `${names.get(from)} sends ${names.get(to)} ${euros(cents)}, “${note}”${times > 1 ? `, ${times} times` : ''}`,
+        `${names.get(from)}${hasNamesake ? ` (${from})` : ''} sends ${names.get(to)} ${euros(cents)}, “${note}”${times > 1 ? `, ${times} times` : ''}`,
       );
       for (let count = 0; count < times; count++)
         append({ kind: 'paid', from, to, cents, note: encrypt(from, note) });
@@ -109,9 +110,18 @@ function expectPayment([bank, where]: [Bank, string], to: string, cents: number,
   );
 }
 
-function expectSearch([bank, where]: [Bank, string], name: string, ids: string[]): void {
+function expectSearch(
+  [bank, where]: [Bank, string],
+  name: string,
+  ids: string[],
+  requirement?: number,
+): void {
   const [found, expected] = [bank.search(name), ids].map((each) => each.toSorted().join(' and ') || 'nobody');
-  assert(found === expected, `${where}, a search for “${name}” finds ${found}. It should find ${expected}.`);
+  assertRequirement(
+    requirement,
+    found === expected,
+    `${where}, a search for “${name}” finds ${found}. It should find ${expected}.`,
+  );
 }
 
 /** Whether a text occurs anywhere in a value, including the keys of its maps. */
@@ -126,7 +136,8 @@ function contains(value: unknown, text: string, seen = new Set<unknown>()): bool
 function expectGone([bank, where]: [Bank, string], texts: string[]): void {
   for (const text of texts)
     for (const [field, value] of Object.entries(bank))
-      assert(
+      assertRequirement(
+        2,
         !contains(value, text),
         `${where}, “${text}” is still in \`${field}\`, so the next snapshot will contain it.`,
       );
@@ -190,7 +201,7 @@ it(
     },
   },
   () => {
-    for (const limit of [10_00, 200_00]) {
+    for (const limit of [10_00, 200_00, 0]) {
       clearHistory();
       const cluster = createCluster();
       cluster.open(ana, 'Ana', 1990, limit);
@@ -319,6 +330,68 @@ it(
         bank.paymentsTo(cleo).every(({ note }) => note !== 'for coffee'),
         `${where}, Cleo’s statement still shows Ana’s note “for coffee”.`,
       );
+    }
+  },
+);
+
+it(
+  'erases exactly the right data, whatever comes before and after',
+  {
+    meta: {
+      hint: [
+        'Customers can have the same name, write the same note, or join after an erasure. How does your code decide whose data it is?',
+        'Compare whole IDs, never names or notes. Remove her ID from the search index, set the notes that she sent to null, and change nothing else.',
+      ],
+    },
+  },
+  () => {
+    const names = { p1: 'Ana', p11: 'Ana', p3: 'Ana', p4: 'Anabel' };
+    const choices = Object.entries(names).flatMap(([id, name]) =>
+      ['pay', 'erase'].map((kind) => ({ id, name, kind })),
+    );
+    for (const steps of shortSequences(choices, { maxLength: 5, maxPerLength: 32 })) {
+      const cluster = createCluster();
+      cluster.open(ben, 'Ben', 2012, 0);
+      const customers = new Map<string, { id: string; name: string; paid: number; isErased: boolean }>();
+      for (const { id, name, kind } of steps) {
+        if (!customers.has(id)) cluster.open(id, name, 1990, 50_00);
+        const customer = customers.get(id) ?? { id, name, paid: 0, isErased: false };
+        customers.set(id, customer);
+        // Without a key, she can't write another note.
+        if (customer.isErased) continue;
+        if (kind === 'erase') {
+          cluster.erase(id);
+          customer.isErased = true;
+        } else {
+          cluster.pay(id, ben, 10_00, 'thanks');
+          customer.paid++;
+        }
+      }
+      const remaining = [...customers.values()].filter(({ isErased }) => !isErased);
+      for (const replica of cluster.replicas())
+        for (const { id, name, paid, isErased } of customers.values()) {
+          const [bank, where] = replica;
+          const payments = bank.paymentsTo(ben).filter(({ from }) => from === id);
+          const balance = bank.balanceOf(id);
+          assertRequirement(
+            1,
+            payments.length === paid && balance === -10_00 * paid,
+            `${where}, ${name} (${id}) has ${euros(balance)}, and Ben’s statement shows ${payments.length} of her payments. That should be ${euros(-10_00 * paid)} and ${paid}.`,
+          );
+          assertRequirement(
+            isErased ? 2 : 3,
+            payments.every(({ note }) => note === (isErased ? null : 'thanks')),
+            `${where}, a note from ${name} (${id}) ${isErased ? 'isn’t `null`, although she was' : 'is lost, although she wasn’t'} erased.`,
+          );
+          const ids = remaining.filter((each) => each.name === name).map((each) => each.id);
+          expectSearch(
+            replica,
+            name,
+            ids,
+            bank.search(name).some((each) => customers.get(each)?.isErased) ? 2 : 3,
+          );
+          if (!remaining.some((each) => each.name.includes(name))) expectGone(replica, [name]);
+        }
     }
   },
 );
