@@ -1,4 +1,4 @@
-import { assertRequirement, longHistory, recordStep } from '#suite';
+import { assertRequirement, longHistory, recordStep, shortSequences } from '#suite';
 import { assert, it } from 'vitest';
 import { appendEntry, type Entry, type Posting } from '#exercise/capstone/audit-trail';
 
@@ -16,9 +16,11 @@ const describePostings = (postings: Posting[]) =>
 const describeEntry = ({ position, day, key, postings }: Entry) =>
   `entry ${position} (${key}, day ${day}): ${describePostings(postings)}`;
 
+const start: Amounts = { Ana: 100_00, Ben: 0, Cleo: 7_00, fees: 0 };
+
 /** Returns a function that records a request in `trail`, and checks the result. */
 function createAuditor(trail: Entry[] = []) {
-  let balances: Amounts = { Ana: 100_00, Ben: 0, Cleo: 7_00, fees: 0 };
+  let balances = start;
   let count = 0;
   /** @param changes the new balances of the accounts that the request changed */
   return (action: string, changes: Amounts, expected: Amounts | null, day = 1): void => {
@@ -54,7 +56,8 @@ function createAuditor(trail: Entry[] = []) {
       `${action}, and the postings add up to ${euros(sum)}, which the auditor can’t trace. They should be ${wanted}.`,
     );
     const actual = describePostings(entry.postings);
-    assert(
+    assertRequirement(
+      'cash' in expected ? 2 : 1,
       actual === wanted,
       `${action}, but the auditor reads ${actual}. The postings should be ${wanted}.`,
     );
@@ -164,5 +167,38 @@ it(
       { Ana: 15_00, cash: -15_00 },
       3_650,
     );
+  },
+);
+
+it(
+  'keeps the rules for short sequences of requests',
+  {
+    meta: {
+      hint: 'What does your code assume about the last request? Compare each account’s two balances, post every difference, however small, and leave the earlier entries as they are.',
+    },
+  },
+  () => {
+    const requests: [action: string, postings: Amounts][] = [
+      ['Ben deposits €0.01', { Ben: 1, cash: -1 }],
+      ['Cleo withdraws €0.01', { Cleo: -1, cash: 1 }],
+      ['Cleo pays Ben €7 without a fee', { Cleo: -7_00, Ben: 7_00 }],
+      ['Cleo pays Ana €0.01 with a fee of €0.01', { Cleo: -2, Ana: 1, fees: 1 }],
+      ['The bank refunds Cleo €0.01 of its fees', { fees: -1, Cleo: 1 }],
+    ];
+    for (const steps of shortSequences(requests, { maxLength: 4, maxPerLength: 25 })) {
+      const record = createAuditor();
+      let balances = start;
+      for (const [index, [action, postings]] of steps.entries()) {
+        const day = index < 2 ? 9 : 10;
+        const after = Object.fromEntries(
+          Object.entries(balances).map(([id, cents]) => [id, cents + (postings[id] ?? 0)]),
+        );
+        if (Object.values(after).some((cents) => cents < 0)) record('A request is rejected', {}, null, day);
+        else {
+          record(action, after, postings, day);
+          balances = after;
+        }
+      }
+    }
   },
 );

@@ -10,6 +10,7 @@ import {
 } from '#course/bank';
 import {
   assertRequirement,
+  copyWithClasses,
   dependentTest,
   failRun,
   longHistory,
@@ -17,6 +18,7 @@ import {
   rerunSeedHint,
   runLink,
   seeds,
+  shortSequences,
 } from '#suite';
 import { assert, it, type TestContext } from 'vitest';
 import * as exported from '#exercise/capstone/fault-injection';
@@ -29,7 +31,7 @@ const euros = (cents: number) => `${cents < 0 ? '−' : ''}€${(Math.abs(cents)
 
 /** A bank without a cluster, in which Ana has €100. */
 function openBank() {
-  const bank = createBank();
+  let bank = createBank();
   function send(text: string, expected = 'done', requirement?: number): void {
     const response = applyText(solution, bank, text, nextFeeRules);
     recordStep(`“${text}” returns \`${response}\``);
@@ -39,14 +41,24 @@ function openBank() {
       `The client that sent “${text}” was told “${response}” instead of “${expected}”.`,
     );
   }
-  function expectBalance(name: string, cents: number, why: string): void {
+  function expectBalance(name: string, cents: number, why: string, requirement?: number): void {
     const balance = bank.accounts.get(name)?.balance ?? 0;
-    assert(balance === cents, `${name} has ${euros(balance)} instead of ${euros(cents)}. ${why}`);
+    assertRequirement(
+      requirement,
+      balance === cents,
+      `${name} has ${euros(balance)} instead of ${euros(cents)}. ${why}`,
+    );
+  }
+  function restart(): void {
+    recordStep('The server restarts from a snapshot');
+    const snapshot = copyWithClasses(bank) as typeof bank;
+    bank = solution.restoreBank ? createBank() : snapshot;
+    solution.restoreBank?.(bank, snapshot);
   }
   ['a1 on day 1: open Ana', 'b1 on day 1: open Ben', 'a2 on day 1: deposit 100.00 to Ana'].forEach((text) =>
     send(text),
   );
-  return { bank, send, expectBalance };
+  return { bank, send, expectBalance, restart };
 }
 
 it(
@@ -237,5 +249,38 @@ it(
         solution.entriesAfter(bank, position).some((entry) => entry.position === position + 1),
         `A read model at position ${position} is stuck for good, because the bank doesn’t send it entry ${position + 1}.`,
       );
+  },
+);
+
+it(
+  'keeps the rules for short sequences of days, fee rules and restarts',
+  {
+    meta: {
+      hint: 'After which step is a field of the bank wrong? Leave the day and the records to `startDay`, take every fee from `rules`, and restore each field as it is in the snapshot.',
+    },
+  },
+  () => {
+    // The simulated runs never choose a rule of the next release.
+    const choices = [{ rule: 1 }, { rule: 2 }, { rule: 3 }, { day: 4 }, { day: 5 }, 'restart'] as const;
+    for (const steps of shortSequences(choices, { maxLength: 3, maxPerLength: 36 })) {
+      const { send, expectBalance, restart } = openBank();
+      let [today, rule] = [1, 1];
+      send('a3 on day 1: Ana pays 40.00 to Ben', 'done', 1);
+      for (const step of steps) {
+        if (step === 'restart') restart();
+        else if ('rule' in step) {
+          send(`fee rule ${step.rule}`, 'done', 2);
+          rule = step.rule;
+        } else {
+          send(`day ${step.day}`, 'done', 1);
+          today = Math.max(today, step.day);
+        }
+      }
+      send('a3 on day 1: Ana pays 40.00 to Ben', today > 4 ? 'expired' : 'done', 1);
+      expectBalance('Ana', 60_00, 'She paid Ben €40 once, and then retried.', 1);
+      send(`a4 on day ${today}: Ana pays 40.00 to Ben`, 'done', 1);
+      const fee = nextFeeRules.get(rule)!(40_00);
+      expectBalance('Ana', 20_00 - fee, `Under rule ${rule}, her second transfer costs ${euros(fee)}.`, 2);
+    }
   },
 );

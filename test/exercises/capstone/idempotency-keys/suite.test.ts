@@ -1,4 +1,4 @@
-import { longHistory, recordStep } from '#suite';
+import { assertRequirement, longHistory, recordStep, shortSequences } from '#suite';
 import { assert, it } from 'vitest';
 import {
   handleRequest,
@@ -40,35 +40,40 @@ function createBank(today = 1) {
     /** @param change how the request must change Ana's balance */
     send(request: PaymentRequest, expected: string, change: number, fee = 0): void {
       const { key, day, command } = request;
-      const [before, first, now] = [balance(), responses.get(key), state.today];
+      const [before, first, now] = [balance(), responses.get(key), today];
       const outcome = handleRequest(state, { key, day, command: { ...command } }, fee);
       const moved = balance() - before;
       recordStep(
-        `${first ? 'Retry of' : 'Request'} ${key} (a ${command.kind}, created on day ${day}): \`${outcome}\`, and Ana has ${euros(balance())}`,
+        `${first ? 'Retry of' : 'Request'} ${key} (${command.kind === 'open' ? 'a new account' : `a ${command.kind}`}, created on day ${day}): \`${outcome}\`, and Ana has ${euros(balance())}`,
       );
-      assert(
+      const requirement = [outcome, expected].includes('expired') ? 2 : 1;
+      assertRequirement(
+        1,
         !(first === 'done' && moved !== 0),
         `Ana was ${moved < 0 ? 'charged' : 'credited'} twice: ${key} was executed again on day ${now}.`,
       );
-      assert(
+      assertRequirement(
+        requirement,
         outcome === expected,
         first && first === expected
           ? `Ana was told “${first}” for ${key}, but her retry on day ${now} got “${outcome}”.`
           : `Request ${key} was created on day ${day} and arrived on day ${now}. Ana was told “${outcome}” instead of “${expected}”.`,
       );
-      assert(
+      assertRequirement(
+        requirement,
         moved === change,
         `After ${key}, Ana has ${euros(balance())} instead of ${euros(before + change)}.`,
       );
       responses.set(key, first ?? outcome);
     },
     start(day: number): void {
-      const expected = Math.max(day, state.today);
+      today = Math.max(day, today);
       recordStep(`\`startDay(${day})\``);
       startDay(state, day);
-      assert(
-        state.today === expected,
-        `The bank is at day ${state.today} instead of day ${expected}, so it will judge the age of every request wrongly.`,
+      assertRequirement(
+        4,
+        state.today === today,
+        `The bank is at day ${state.today} instead of day ${today}, so it will judge the age of every request wrongly.`,
       );
     },
   };
@@ -243,5 +248,53 @@ it(
     start(2);
     send(payment('a17', 1), 'done', 0);
     send(deposit('a18', 1), 'done', 0);
+  },
+);
+
+it(
+  'keeps the rules for short sequences of requests, retries and days',
+  {
+    meta: {
+      hint: 'After which step is `state` wrong? Only `startDay` changes the day. Every executed request gets a record, which stays as it is until the request expires.',
+    },
+  },
+  () => {
+    const toDora: PaymentRequest = {
+      key: 'a2',
+      day: 7,
+      command: { kind: 'transfer', from: 'Ana', to: 'Dora', cents: 1 },
+    };
+    const openDora: PaymentRequest = { key: 'd1', day: 7, command: { kind: 'open', account: 'Dora' } };
+    const requests = [payment('a1', 7), payment('a11', 4, 90_00), deposit('a3', 12), toDora, openDora];
+    // A number starts the day that is so many days from today.
+    for (const steps of shortSequences([...requests, 1, 2, 4, -1], { maxLength: 4, maxPerLength: 81 })) {
+      let [today, balance] = [7, 100_00];
+      const { state, send, start } = createBank(today);
+      const outcomes = new Map<PaymentRequest, string>();
+      // The second round retries every request.
+      for (const step of [...steps, ...steps]) {
+        if (typeof step === 'number') {
+          start(today + step);
+          if (step < 0) continue;
+          today += step;
+          const kept = requests.find(({ key, day }) => today > day + 3 && state.records.has(key));
+          assertRequirement(
+            3,
+            !kept,
+            `On day ${today}, every replica and snapshot still stores ${kept?.key}, although it has expired.`,
+          );
+        } else if (today > step.day + 3) send(step, 'expired', 0);
+        else if (outcomes.has(step)) send(step, outcomes.get(step)!, 0);
+        else {
+          const { command } = step;
+          const change = 'cents' in command ? command.cents * (command.kind === 'deposit' ? 1 : -1) : 0;
+          let outcome = balance + change < 0 ? 'insufficient-funds' : 'done';
+          if (step === toDora && !outcomes.has(openDora)) outcome = 'not-open';
+          send(step, outcome, outcome === 'done' ? change : 0);
+          outcomes.set(step, outcome);
+          if (outcome === 'done') balance += change;
+        }
+      }
+    }
   },
 );
