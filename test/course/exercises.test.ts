@@ -20,7 +20,8 @@ import { gradeSubmissions } from '../../src/grading/cli/grade.ts';
 import { repoRoot } from '../../src/lib/node/repo-root.ts';
 import { readText } from '../../src/lib/node/read-text.ts';
 import { dependencySourcesByPath } from '../../src/grading/verdict/exercise-dependencies.ts';
-import { exportedNames } from '../../src/grading/compiler/ast.ts';
+import { applyEdits, type TextEdit } from '../../src/grading/compiler/text-edits.ts';
+import { childNodes, exportedNames, type AnyNode } from '../../src/grading/compiler/ast.ts';
 import { solutionPathInEditor, isScenarioExercise } from '../../src/grading/verdict/solution-paths.ts';
 import type { Verdict } from '../../src/grading/verdict/verdict.ts';
 import { loadTypeChecker } from '../../src/grading/cli/load-type-checker.ts';
@@ -40,6 +41,18 @@ const testsNotInState = (verdict: Verdict, state: string) => [
   ...(verdict.failure ? [`the whole file: ${verdict.failure.message}`] : []),
   ...verdict.tests.filter((test) => test.state !== state).map((test) => `${test.name} (${test.state})`),
 ];
+
+/** Empties every function but the constructors. That includes the given ones, which a learner can edit too. */
+function withEmptyFunctions(source: string, id: string): string {
+  const code = stripTypes(source, id);
+  function editsIn(node: AnyNode): TextEdit[] {
+    if (node['kind'] === 'constructor') return [];
+    if (!node.type.includes('Function')) return childNodes(node).flatMap(editsIn);
+    const { start, end } = node['body'] as AnyNode;
+    return [{ start, end, text: '{}' }];
+  }
+  return applyEdits(code, editsIn(parseModule(code, id) as never));
+}
 
 describeContent(exerciseFolders(repoRoot), (id) => {
   checkExercise(id, repoRoot);
@@ -115,6 +128,18 @@ describeContent(exerciseFolders(repoRoot), (id) => {
     ).toEqual([]);
     expect(stubVerdict.outcome).toBe('not-started');
   });
+
+  it.runIf(ownExercises.includes(id) && !isScenarioExercise(id))(
+    'isn’t solved by empty functions',
+    async () => {
+      const verdict = await grade(withEmptyFunctions(solution, id), { checkTypes: false });
+      expect(verdict.failure).toBeUndefined();
+      expect(
+        verdict.tests.map(({ state }) => state),
+        `${suite} must take its expectations from the task, and not from what the solution did`,
+      ).toContain('failed');
+    },
+  );
 
   it('has a solution that passes every test, and skips none', () => {
     expect(testsNotInState(solutionVerdict, 'passed')).toEqual([]);
