@@ -400,6 +400,57 @@ describe.each([20, 200, 600])('beside an idle window that sees storage %i ms lat
   });
 });
 
+describe('a key that’s stored between any two writes of an idle window', () => {
+  type World = ReturnType<typeof setUp>;
+
+  /** Runs a scenario once for each of the idle window's writes to storage, and types “!” right after that write. */
+  async function* typeAfterEachWrite(scenario: (world: World) => Promise<unknown>) {
+    for (let write = 1; ; write++) {
+      const world = setUpTwoWindows(1);
+      await world.wait(1_000);
+      let writesSeen = 0;
+      let typed: string | undefined;
+      world.storage.onExternalChange!(() => {
+        if (++writesSeen !== write) return;
+        world.type((typed = `${world.page()}!`));
+        world.flush();
+      });
+      await scenario(world);
+      await world.wait(5_000);
+      if (typed === undefined) return expect(write).toBeGreaterThan(2);
+      yield { world, typed };
+    }
+  }
+
+  it('reaches the file, if that window is saving earlier keys', async () => {
+    for await (const { world } of typeAfterEachWrite(async (world) => {
+      // Each response arrives after the next key was stored.
+      world.delay = 100;
+      for (const key of 'abc') {
+        world.type(world.page() + key);
+        await world.wait(300);
+      }
+    })) {
+      expect([...world.page()].sort()).toEqual([...'stubabc!'].sort());
+      expect([world.file, world.notice()]).toEqual([world.page(), undefined]);
+    }
+  });
+
+  it('stays in the history, if that window is loading another program’s text', async () => {
+    for await (const { world, typed } of typeAfterEachWrite(async (world) => {
+      world.serve(false);
+      world.type('mine');
+      await world.wait(1_000);
+      world.save('theirs');
+      world.serve(true);
+    })) {
+      const expected = typed === 'theirs!' ? typed : 'theirs';
+      expect([world.page(), world.file]).toEqual([expected, expected]);
+      expect(world.history()).toEqual(expect.arrayContaining(['mine', typed]));
+    }
+  });
+});
+
 describe('any sequence of edits, outages and reloads', () => {
   const acts = [
     'type',
