@@ -2,7 +2,7 @@ import { readCatalogue } from '../../src/catalogue/catalogue.ts';
 import { repoRoot } from '../../src/lib/node/repo-root.ts';
 import { open, openExercise, replaceCode } from './support/actions.ts';
 import { expect, rendered, test } from './support/fixtures.ts';
-import { checkButton, liveExample, workspace } from './support/locators.ts';
+import { button, checkButton, liveExample, workspace } from './support/locators.ts';
 import { lessonPath } from './support/paths.ts';
 
 const { id, lesson } = readCatalogue(repoRoot)[0]!.exercises[0]!;
@@ -18,6 +18,19 @@ test('an exercise prints every line of the learner’s code', async ({ page }) =
   await page.emulateMedia({ media: 'screen' });
   await expect(checkButton(page)).toBeVisible();
   await expect(editor).toContainText('// my line');
+});
+
+test('an exercise prints its task and its code in portrait, whichever is on the screen', async ({ page }) => {
+  await replaceCode(await openExercise(page, id), '// my line');
+  // An A4 page without its margins.
+  await page.setViewportSize({ width: 718, height: 1047 });
+  for (const column of ['Task', 'Code']) {
+    await page.emulateMedia({ media: 'screen' });
+    await button(page, column).click();
+    await page.emulateMedia({ media: 'print' });
+    await expect(workspace(page)).toContainText('// my line', rendered);
+    await expect(workspace(page).getByRole('listitem').first()).toBeVisible();
+  }
 });
 
 test('a lesson prints every file of its examples, in dark text and without controls', async ({ page }) => {
