@@ -140,6 +140,8 @@ test('the history shows each version’s result, restores one, and manages the f
 });
 
 test('two tabs show the later edit, and the other can be restored', async ({ page, context }) => {
+  // History labels an edit as another tab's only if the two were made within `storageLagMs`.
+  await context.clock.setFixedTime(Date.now());
   const first = await openExercise(page, id);
   const other = await context.newPage();
   const second = await openExercise(other, id);
@@ -154,6 +156,23 @@ test('two tabs show the later edit, and the other can be restored', async ({ pag
   await expect(historyPanel(other)).toContainText('from another tab');
   await button(workspace(page), 'Restore').click();
   for (const editor of [first, second]) await expect(editor).toHaveText('// from the first tab');
+});
+
+test('lines that are copied from History’s diff paste as code', async ({ page, context }) => {
+  await context.grantPermissions(['clipboard-read', 'clipboard-write']);
+  const unchanged = Array.from({ length: 12 }, (_, index) => `// line ${index + 1}`);
+  const deleted = ['function one() {', '', '  return 1;', '}'];
+  await open(page, 'progress/');
+  await storeVersion(page, 1_000, 'edited', [...deleted, ...unchanged].join('\n'));
+  await storeVersion(page, 100_000, 'edited', unchanged.join('\n'));
+  await openExercise(page, id);
+  await clickToolbar(workspace(page), 'History');
+  const diff = historyPanel(page).getByRole('group', { name: 'Changes' });
+  await expect(diff).toContainText('unchanged lines');
+  await diff.evaluate((diff) => getSelection()!.selectAllChildren(diff));
+  await page.keyboard.press('ControlOrMeta+c');
+  const copied = await page.evaluate(() => navigator.clipboard.readText());
+  expect(copied.trim().split(/\r?\n/)).toEqual([...deleted, ...unchanged.slice(0, 3)]);
 });
 
 test('a full storage is reported, offers a file, and recovers when there is space', async ({ page }) => {

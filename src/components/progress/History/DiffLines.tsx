@@ -44,10 +44,12 @@ function Line({ line, highlight }: { line: DiffLine; highlight: Highlighter | un
         <td>{line.lines === 1 ? '1 unchanged line' : `${line.lines} unchanged lines`}</td>
       </tr>
     );
+  // An empty cell would be missing from a copied selection.
+  const text = line.text || '\n';
   return (
     <tr data-kind={line.kind} style={{ '--indent': `${line.text.search(/\S|$/)}ch` } as CSSProperties}>
       <td>{signs[line.kind]}</td>
-      {highlight ? <td dangerouslySetInnerHTML={{ __html: highlight(line.text) }} /> : <td>{line.text}</td>}
+      {highlight ? <td dangerouslySetInnerHTML={{ __html: highlight(text) }} /> : <td>{text}</td>}
     </tr>
   );
 }
