@@ -46,6 +46,20 @@ test('a dialog lists the shortcuts, and returns the focus when it closes', async
   await expect(dialogButton(page)).toBeFocused();
 });
 
+test('a click outside the dialog closes it, but a text selection that ends there doesn’t', async ({
+  page,
+}) => {
+  await open(page, lessonPath(lessons[1]!));
+  await dialogButton(page).click();
+  await dialog(page).getByText('Leave the editor').hover();
+  await page.mouse.down();
+  await page.mouse.move(5, 5, { steps: 5 });
+  await page.mouse.up();
+  await expect(dialog(page)).toBeVisible();
+  await page.mouse.click(5, 5);
+  await expect(dialog(page)).toBeHidden();
+});
+
 test('n, p, e and g p go to the next lesson, the previous one, the exercise and the progress page', async ({
   page,
 }) => {

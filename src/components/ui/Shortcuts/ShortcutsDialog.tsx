@@ -30,6 +30,8 @@ const editorShortcuts = [
 /** A dialog that lists all shortcuts. When it closes, the focus returns to where it was. */
 export default function ShortcutsDialog({ onClose }: { onClose: () => void }) {
   const dialog = useRef<HTMLDialogElement>(null);
+  // A text selection that ends outside the dialog also fires a click there.
+  const wasPressedOutside = useRef(false);
   const title = useId();
   const [on, setOn] = useState(areSingleKeyShortcutsEnabled);
   useEffect(() => void dialog.current?.showModal(), []);
@@ -43,7 +45,8 @@ export default function ShortcutsDialog({ onClose }: { onClose: () => void }) {
       className={styles.help}
       aria-labelledby={title}
       onClose={onClose}
-      onClick={(event) => event.target === dialog.current && close()}
+      onPointerDown={(event) => (wasPressedOutside.current = event.target === dialog.current)}
+      onClick={(event) => wasPressedOutside.current && event.target === dialog.current && close()}
     >
       <div className={styles.inside}>
         <header>
