@@ -51,3 +51,11 @@ it.each<[unknown[], unknown[], boolean]>([
   expect(deepEqual(mapOf(one), mapOf(other))).toBe(same);
   expect(deepEqual(mapOf(one, 1), mapOf(other, 2))).toBe(false);
 });
+
+it('compares DataViews by the bytes in their range', () => {
+  const { buffer } = Uint8Array.of(1, 2, 1, 2);
+  const view = (offset: number, length: number) => new DataView(buffer, offset, length);
+  expect(deepEqual(view(0, 2), view(2, 2))).toBe(true);
+  expect(deepEqual(view(0, 2), view(1, 2))).toBe(false);
+  expect(deepEqual(view(0, 2), view(0, 3))).toBe(false);
+});

@@ -39,10 +39,14 @@ export function deepEqual(one: unknown, other: unknown): boolean {
   if (isPlainObject(one) && isPlainObject(other)) return isSameFields(one, other);
   if (one instanceof Map && other instanceof Map) return isSameEntries(one, other);
   if (one instanceof Set && other instanceof Set) return isSameEntries(asMap(one), asMap(other));
-  if (isView(one) && isView(other)) return String(one) === String(other);
+  if (isView(one) && isView(other)) return String(itemsOf(one)) === String(itemsOf(other));
   if (isDate(one) && isDate(other)) return Number(one) === Number(other);
   return isComparedByFields(one) && isComparedByFields(other) && isSameFields(one, other);
 }
+
+/** Unlike a typed array, a DataView doesn't list its content when it's converted to a string. */
+const itemsOf = (view: ArrayBufferView) =>
+  view instanceof DataView ? new Uint8Array(view.buffer, view.byteOffset, view.byteLength) : view;
 
 /**
  * Whether to compare an object by its fields. A solution can return a class instance where the type only
