@@ -3,7 +3,8 @@ const blockNewMs = 0; // from 3 s, turn new customers away for this long
 const maxAttempts = 5;
 const dropExpired = false; // skip requests whose deadline has passed
 
-if (maxAttempts < 1) throw new Error('Set maxAttempts to 1 or more.');
+if (maxAttempts < 1 || Math.floor(maxAttempts) !== maxAttempts)
+  throw new Error('Set maxAttempts to a whole number, 1 or more.');
 
 interface Request {
   /** When the client times out, in ms. */
@@ -20,7 +21,8 @@ function send(now: number, attempt: number) {
   pending.push(request);
 }
 
-const end = Math.max(12_000, blockNewMs + 5_000); // outlasts the block
+// The run outlasts the block, if the block ends.
+const end = Math.max(12_000, blockNewMs < Infinity ? blockNewMs + 5_000 : 0);
 let goodput = 0;
 for (let now = 1; now <= end; now++) {
   // A new customer arrives every 14 ms.

@@ -14,7 +14,10 @@ describe.runIf(isStockCourse)('an edited example in chapters 7 to 9', () => {
     ['03-rolling-upgrades/main.ts', 'After = 3', 'After = 0', /^! .*1, 2 or 3/],
     ['04-replica-divergence/main.ts', '= 12', '= 0.5', /^! .*digestInterval to a whole number/],
     ['06-retry-storms/main.ts', 'Ms = 0', 'Ms = 60000', /second 65: 7\d in time/],
-    ['06-retry-storms/main.ts', 'Attempts = 5', 'Attempts = 0', /^! .*maxAttempts to 1 or more/],
+    ['06-retry-storms/main.ts', 'Attempts = 5', 'Attempts = 0', /^! .*maxAttempts to .* 1 or more/],
+    ['06-retry-storms/main.ts', 'Attempts = 5', 'Attempts = 1.1', /^! .*maxAttempts to a whole number/],
+    ['06-retry-storms/main.ts', 'Attempts = 5', 'Attempts = Infinity', /second 12: 0 in time/],
+    ['06-retry-storms/main.ts', 'Ms = 0', 'Ms = Infinity', /second 12: 0 in time, 0 queued\s*$/],
     ['07-quorum-loss/main.ts', '[self]', '[oops]', /^! .*oops/],
     [
       '07-quorum-loss/survivors.ts',
