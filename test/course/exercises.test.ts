@@ -204,6 +204,19 @@ it('counts the tests after a failure', async () => {
   expect(graded!.verdict).toMatchObject({ passed: 7, total: 8 });
 });
 
+it('in sequencer, `recover` alone passes the tests that aren’t about retries or crashes', async () => {
+  const exercise = 'total-ordering/sequencer';
+  const text = readStub(exercise, repoRoot).replace(
+    /unfinished\(.*\);/,
+    'return { nextSequence: (log.at(-1)?.sequence ?? 0) + 1, entries: log };',
+  );
+  const [graded] = await gradeSubmissions([{ exercise, text, checkTypes: false }]);
+  const tests = graded!.verdict.tests.filter(({ name }) =>
+    /^(continues after the last|doesn’t change the state)/.test(name),
+  );
+  expect(tests.map(({ state }) => state)).toEqual(['passed', 'passed']);
+});
+
 it.each([
   ['total-ordering/in-order-delivery', 'buffers-every-copy', 2],
   ['total-ordering/quorum-commit', 'starts-before-position-0', 2],

@@ -298,21 +298,21 @@ it(
     },
   },
   async () => {
-    async function carryOn(shop: ReturnType<typeof createShop>, requirement?: number) {
+    async function carryOn(crash?: InjectedFault) {
+      const shop = createShop();
+      await shop.start();
+      await shop.order(table, crash);
       const restartLater = () => {
         shop.waitFourMonths();
         return shop.start();
       };
       for (const step of [shop.start, () => shop.order({ ...table, cents: 1 }), restartLater, restartLater]) {
         await step();
-        shop.checkLedger(requirement ?? 1);
-        shop.checkCharges(requirement ?? 2);
+        shop.checkLedger(crash ? 3 : 1);
+        shop.checkCharges(crash ? 3 : 2);
       }
     }
-    const shop = createShop();
-    await shop.start();
-    await shop.order(table);
-    await carryOn(shop);
-    await afterEveryCrash((crashed) => carryOn(crashed, 3));
+    await carryOn();
+    await forEachFault('crash', carryOn);
   },
 );

@@ -304,11 +304,12 @@ it(
     const choices = [undefined, 1].flatMap((crashAfter) =>
       requests.map((request) => ({ request, crashAfter })),
     );
-    for (const steps of shortSequences(choices, { maxLength: 4, maxPerLength: 36 }))
+    for (const steps of shortSequences(choices, { maxLength: 2, maxPerLength: 36 }))
       for (const log of [[], oldEntries(8, 2)]) {
         const sequencer = startSequencer(log, true);
         sequencer.checkHeartbeats();
-        for (const { request, crashAfter } of steps) {
+        // The second round retries every request.
+        for (const { request, crashAfter } of [...steps, ...steps]) {
           const state = sequencer.getState();
           const before = JSON.stringify(state);
           sequencer.send(request, crashAfter);
