@@ -217,6 +217,24 @@ it('in sequencer, `recover` alone passes the tests that aren’t about retries o
   expect(tests.map(({ state }) => state)).toEqual(['passed', 'passed']);
 });
 
+it('ledger accepts an account that checks its balance before its status', async () => {
+  const [exercise, account] = ['capstone/ledger', 'state-machines/bank-account'];
+  const reference = readReferenceSolution(account, repoRoot).replace(
+    'export function apply',
+    'function rest',
+  );
+  const dependencies = {
+    [account]: `${reference}
+      export const apply = (account, command) =>
+        command.kind === 'withdraw' && command.cents > account.balance
+          ? { account, outcome: 'insufficient-funds' }
+          : rest(account, command);`,
+  };
+  const text = readReferenceSolution(exercise, repoRoot);
+  const [graded] = await gradeSubmissions([{ exercise, text, dependencies, checkTypes: false }]);
+  expect(testsNotInState(graded!.verdict, 'passed')).toEqual([]);
+});
+
 it.each([
   ['total-ordering/in-order-delivery', 'buffers-every-copy', 2],
   ['total-ordering/quorum-commit', 'starts-before-position-0', 2],
