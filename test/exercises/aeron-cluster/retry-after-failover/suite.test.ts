@@ -83,7 +83,7 @@ function createAna({ isQuiet = false } = {}) {
   let latest: PlacedBid | undefined;
   let inbox: { at: number; deliver(listener: EgressListener): void }[] = [];
   let session = { isClosed: false };
-  let [now, calls] = [0, 0];
+  let [now, calls, leadershipTermId] = [0, 0, 0];
   const record = (step: string, marks?: Omit<RecordedStep, 'text'>) =>
     isQuiet || recordStep({ text: `${now} ms: ${step}`, ...marks });
   const countCall = () =>
@@ -210,7 +210,7 @@ function createAna({ isQuiet = false } = {}) {
         deliver(to) {
           record('`onNewLeader`', { isKey: true });
           for (const bid of bids.values()) bid.changes++;
-          to.onNewLeader(1, 1, 2);
+          to.onNewLeader(1, ++leadershipTermId, 2);
         },
       });
     },
