@@ -233,3 +233,10 @@ test('without JavaScript, a notice replaces Run and Check', async ({ newSession 
     await expect(region.getByText(label, { exact: true })).toBeHidden();
   }
 });
+
+test('without JavaScript, a phone shows an exercise’s task and its code', async ({ newSession }) => {
+  const page = await newSession({ javaScriptEnabled: false, viewport: { width: 390, height: 844 } });
+  await page.goto(exercisePath(id));
+  await expect(workspace(page).getByRole('listitem').first()).toBeVisible();
+  await expect(workspace(page).getByText('export').first()).toBeVisible();
+});
