@@ -1,6 +1,6 @@
 /** Helpers for the exercises' test suites, which import this module as `#suite`. */
 import { getTests } from '@vitest/runner/utils';
-import { expect, inject, it, vi, type TestContext, type TestOptions } from 'vitest';
+import { expect, inject, it, TestRunner, vi, type TestContext, type TestOptions } from 'vitest';
 import type { RecordedStep } from './fold-history.ts';
 import { clearHistory, recordStep } from './test-history.ts';
 import { buggyClusterTest, correctClusterTest } from './test-meta.ts';
@@ -82,14 +82,18 @@ export function checkTwoInstances(noun: string, scenario: () => void): void {
 
 /**
  * Lets a solution back off with `setTimeout` without slowing the test: whenever the test waits, the next timer fires.
- * The suite's fakes must use only microtasks, as those of `createProcess` do.
+ * Timers that outlive the test never fire. The suite's fakes must use only microtasks, as those of
+ * `createProcess` do.
  *
  * @param clocks those that follow the fake time too
  * @returns a function that restores the real timers, for `beforeEach`
  */
 export function skipSleeps(...clocks: ('Date' | 'performance')[]): () => void {
   vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout', ...clocks] });
-  const interval = setInterval(() => vi.advanceTimersToNextTimer(), 1);
+  const interval = setInterval(() => {
+    // Firing thousands of deadlines that were never cleared would block the grader for seconds.
+    if (!TestRunner.getCurrentTest()?.meta.hasReturned) vi.advanceTimersToNextTimer();
+  }, 1);
   return () => {
     clearInterval(interval);
     vi.useRealTimers();

@@ -10,7 +10,10 @@ export interface ExerciseTestMeta {
 }
 
 declare module '@vitest/runner' {
-  interface TaskMeta extends ExerciseTestMeta {}
+  interface TaskMeta extends ExerciseTestMeta {
+    /** The grader sets this when the test's function has returned, and then waits for unhandled rejections. */
+    hasReturned?: boolean;
+  }
 }
 
 export interface DeclaredTest {

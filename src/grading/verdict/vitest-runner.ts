@@ -115,6 +115,7 @@ export function createGradingRunner({ guard, recorder, load, write }: GradingRun
         await withIdleTimeout(timeLimitsMs.test, guard, TestRunner.getTestFn(test));
         tampered ??= undoTampering();
         lateTimer = endTimers();
+        test.meta.hasReturned = true;
       } catch (thrown) {
         tampered ??= undoTampering();
         endTimers();
