@@ -9,10 +9,14 @@ import {
   recordStep,
   reloadSolution,
   shortSequences,
+  skipSleeps,
   type InjectedFault,
 } from '#suite';
-import { assert, it } from 'vitest';
+import { assert, beforeEach, it } from 'vitest';
 import { CdcRelay, type TransactionEnd, type Write } from '#exercise/beyond-the-log/outbox-relay';
+
+// A solution can wait before it retries.
+beforeEach(() => skipSleeps());
 
 type Entry = Write | TransactionEnd;
 

@@ -32,12 +32,13 @@ const euros = (cents: number) => `${cents < 0 ? '−' : ''}€${(Math.abs(cents)
 /** A bank without a cluster, in which Ana has €100. */
 function openBank() {
   let bank = createBank();
-  function send(text: string, expected = 'done', requirement?: number): void {
+  /** @param expected null allows any response */
+  function send(text: string, expected: string | null = 'done', requirement?: number): void {
     const response = applyText(solution, bank, text, nextFeeRules);
     recordStep(`“${text}” returns \`${response}\``);
     assertRequirement(
       requirement,
-      response === expected,
+      expected === null || response === expected,
       `The client that sent “${text}” was told “${response}” instead of “${expected}”.`,
     );
   }
@@ -272,7 +273,8 @@ it(
           send(`fee rule ${step.rule}`, 'done', 2);
           rule = step.rule;
         } else {
-          send(`day ${step.day}`, 'done', 1);
+          // The task gives no response for a day that has passed.
+          send(`day ${step.day}`, step.day < today ? null : 'done', 1);
           today = Math.max(today, step.day);
         }
       }

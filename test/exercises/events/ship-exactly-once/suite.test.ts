@@ -5,10 +5,14 @@ import {
   nameLastStep,
   recordFault,
   reloadSolution,
+  skipSleeps,
   type InjectedFault,
 } from '#suite';
-import { assert, it } from 'vitest';
+import { assert, beforeEach, it } from 'vitest';
 import { OrderShipping, type OrderEvent } from '#exercise/events/ship-exactly-once';
+
+// A solution can wait before it retries.
+beforeEach(() => skipSleeps());
 
 /** A store and a bus, and a shipping process that is replaced whenever it crashes. */
 function createShop(fault?: InjectedFault) {

@@ -5,10 +5,14 @@ import {
   recordStep,
   reloadSolution,
   shortSequences,
+  skipSleeps,
   type InjectedFault,
 } from '#suite';
-import { assert, it } from 'vitest';
+import { assert, beforeEach, it } from 'vitest';
 import { OrderShipping, type Order, type OrderEvent, type Shipment } from '#exercise/events/ship-paid-order';
+
+// A solution can wait before it retries.
+beforeEach(() => skipSleeps());
 
 /** A shop in which Ana has paid for orders 7 and 9, and Bob for order 8. */
 function createShop() {
