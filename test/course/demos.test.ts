@@ -10,6 +10,7 @@ import {
 } from '../../src/figures/demos/failing-seeds.ts';
 import { placeLabels, boxesOverlap } from '../../src/figures/lanes/label-placement.ts';
 import {
+  describeLane,
   splitComparedScenarios,
   truncateLanes,
   type Lane,
@@ -242,4 +243,11 @@ describeContent(files.keys(), async (name) => {
       'Some runs have a status beside a lane’s name, and others have none',
     ).toBeLessThan(2);
   }
+});
+
+it.runIf(files.has('skipped-transition'))('tells a screen reader the number of each command', async () => {
+  const demo = await importFigure<Demo>('demo', 'skipped-transition');
+  const { lanes } = demo.play({ at: 5, isFixed: false, seed: 0 }).draw() as Lanes;
+  const numbers = describeLane(lanes[0]!, demo.timeOf!).match(/(?<=command )[\d.]*\d/g);
+  expect(numbers).toEqual(['1', '2', '3', '4', '5', '6']);
 });

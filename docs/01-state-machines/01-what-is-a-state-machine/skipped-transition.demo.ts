@@ -36,7 +36,7 @@ export default {
   title: 'One skipped transition',
   description: 'Two machines receive the same deposits and withdrawals, and each keeps its own balance.',
   time,
-  timeOf: (at) => (at > commands.length ? 'end' : `command ${at}`),
+  timeOf: (at) => (at > commands.length ? 'end' : `command ${Math.round(at)}`),
   fault: {
     label: 'Skipped command',
     instruction: 'Drag the handle to another command, or past the last one.',
