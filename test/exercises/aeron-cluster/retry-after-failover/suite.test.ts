@@ -443,6 +443,8 @@ it(
     ana.closeSession();
     ana.placeBid(150);
     ana.checkResultsWithin(timeout + 8 * tick);
+    ana.placeBid(160);
+    ana.checkResultsWithin(timeout + 8 * tick);
   },
 );
 
