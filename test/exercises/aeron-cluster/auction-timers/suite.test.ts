@@ -424,7 +424,7 @@ it(
     const choices = [1, 2].flatMap((id) =>
       [90, 100].flatMap((price) => [145, 290].map((afterMs) => ({ id, price, afterMs }))),
     );
-    for (const bids of shortSequences(choices, { maxLength: 3, maxPerLength: 30 })) {
+    for (const bids of shortSequences(choices, { maxLength: 3, maxPerLength: 64 })) {
       // The task allows 100 ms, and a timer is up to 10 ms late here.
       const house = createMember({ maxDelayMs: 110 });
       let time = 1_000;

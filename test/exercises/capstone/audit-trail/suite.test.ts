@@ -185,7 +185,7 @@ it(
       ['Cleo pays Ana €0.01 with a fee of €0.01', { Cleo: -2, Ana: 1, fees: 1 }],
       ['The bank refunds Cleo €0.01 of its fees', { fees: -1, Cleo: 1 }],
     ];
-    for (const steps of shortSequences(requests, { maxLength: 4, maxPerLength: 25 })) {
+    for (const steps of shortSequences(requests, { maxLength: 4, maxPerLength: 125 })) {
       const record = createAuditor();
       let balances = start;
       for (const [index, [action, postings]] of steps.entries()) {

@@ -263,7 +263,7 @@ it(
   () => {
     // The simulated runs never choose a rule of the next release.
     const choices = [{ rule: 1 }, { rule: 2 }, { rule: 3 }, { day: 4 }, { day: 5 }, 'restart'] as const;
-    for (const steps of shortSequences(choices, { maxLength: 3, maxPerLength: 36 })) {
+    for (const steps of shortSequences(choices, { maxLength: 3, maxPerLength: 216 })) {
       const { send, expectBalance, restart } = openBank();
       let [today, rule] = [1, 1];
       send('a3 on day 1: Ana pays 40.00 to Ben', 'done', 1);

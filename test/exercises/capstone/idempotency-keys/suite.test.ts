@@ -267,7 +267,7 @@ it(
     const openDora: PaymentRequest = { key: 'd1', day: 7, command: { kind: 'open', account: 'Dora' } };
     const requests = [payment('a1', 7), payment('a11', 4, 90_00), deposit('a3', 12), toDora, openDora];
     // A number starts the day that is so many days from today.
-    for (const steps of shortSequences([...requests, 1, 2, 4, -1], { maxLength: 4, maxPerLength: 81 })) {
+    for (const steps of shortSequences([...requests, 1, 2, 4, -1], { maxLength: 4, maxPerLength: 200 })) {
       let [today, balance] = [7, 100_00];
       const { state, send, start } = createBank(today);
       const outcomes = new Map<PaymentRequest, string>();

@@ -263,7 +263,7 @@ it(
       paid(0, 10),
       paid(0, 2, 'Bob'),
     ];
-    for (const events of shortSequences(choices, { maxLength: 6, maxPerLength: 64 }))
+    for (const events of shortSequences(choices, { maxLength: 6, maxPerLength: 200 }))
       deliver([
         // Each order is paid once, but not in the order of the IDs.
         ...events.map((event, index) =>

@@ -273,7 +273,7 @@ it(
   },
   () => {
     const choices = ['Ana pays', 'Bob pays', 'Ana moves', 'partial refund', 'full refund'] as const;
-    for (const steps of shortSequences(choices, { maxLength: 6, maxPerLength: 25 })) {
+    for (const steps of shortSequences(choices, { maxLength: 6, maxPerLength: 125 })) {
       const shop = createShop();
       shop.settle('Ana', 'Berlin');
       shop.settle('Bob', 'Bonn');

@@ -1064,7 +1064,7 @@ it(
     ).flatMap((action) => (['a', 'b'] as const).map((on) => ({ action, on })));
     // Out of order, and some begin with another.
     const ids = ['k11', 'k1', 'k9', 'k10', 'k2'];
-    for (const steps of shortSequences(choices, { maxLength: ids.length, maxPerLength: 14 })) {
+    for (const steps of shortSequences(choices, { maxLength: ids.length, maxPerLength: 20 })) {
       const wallet = createWallet();
       const startAll = async () => {
         for (const instance of [wallet.a, wallet.b]) await instance.start();

@@ -349,7 +349,7 @@ it(
     const choices = Object.entries(names).flatMap(([id, name]) =>
       ['pay', 'erase'].map((kind) => ({ id, name, kind })),
     );
-    for (const steps of shortSequences(choices, { maxLength: 5, maxPerLength: 32 })) {
+    for (const steps of shortSequences(choices, { maxLength: 5, maxPerLength: 64 })) {
       const cluster = createCluster();
       cluster.open(ben, 'Ben', 2012, 0);
       const customers = new Map<string, { id: string; name: string; paid: number; isErased: boolean }>();

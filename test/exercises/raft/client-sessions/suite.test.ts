@@ -298,7 +298,7 @@ it(
     const names = ['Ana', 'Ben', 'Cleo', 'Dev', 'Eva', 'Finn'];
     // A payment is a client's position in the order of registration, where -1 is the newest, and a `seq`.
     const choices = ['register', [0, 2], [0, 10], [0, 1], [-1, 2]] as const;
-    for (const steps of shortSequences(choices, { maxLength: 4, maxPerLength: 50 })) {
+    for (const steps of shortSequences(choices, { maxLength: 4, maxPerLength: 125 })) {
       const { register, apply, ids } = startCase(2);
       let balance = 100;
       /** The open sessions, the least recently used first. */

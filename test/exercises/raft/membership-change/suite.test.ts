@@ -286,7 +286,7 @@ it(
   },
   () => {
     const choices = ['commit', 'sale', 'election', 'n4 n1 n2', 'n1 n2 n3'];
-    for (const steps of shortSequences(choices, { maxLength: 4, maxPerLength: 50 })) {
+    for (const steps of shortSequences(choices, { maxLength: 4, maxPerLength: 125 })) {
       const { append, commitNext, elect, stepOrWait } = createLeader('n3 n1 n2');
       let term = 1;
       for (const step of [...steps, 'n1 n2', 'commit', 'n1 n2 n3']) {

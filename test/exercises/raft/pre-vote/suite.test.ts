@@ -332,7 +332,7 @@ it(
   () => {
     const choices = ['grant', 'rejection', 'newer term', 'timeout', 'heartbeat', 'PreVote'] as const;
     for (const size of [3, 5])
-      for (const steps of shortSequences(choices, { maxLength: 4, maxPerLength: 36 })) {
+      for (const steps of shortSequences(choices, { maxLength: 4, maxPerLength: 216 })) {
         const n3 = serverNamed('n3', {}, size);
         recordStep(`n3 is ${describeServer(n3)}, in a cluster of ${size}`);
         let expected: Standing = { role: 'follower', currentTerm: 1, votedFor: 'n1' };

@@ -341,7 +341,7 @@ it(
   },
   () => {
     const events = ['request', 'lost request', 'append', 'duplicates', 'earlier term'] as const;
-    for (const steps of shortSequences(events, { maxLength: 4, maxPerLength: 25 }))
+    for (const steps of shortSequences(events, { maxLength: 4, maxPerLength: 60 }))
       // n1 is up to date, or it's behind and has a conflict, or it has a term that the leader lacks.
       for (let stored of [nine, [1, 1, 1, 1, 1, 1, 1], [1, 1, 1, 1, 3, 3, 3, 3, 3]]) {
         const terms = [...nine];

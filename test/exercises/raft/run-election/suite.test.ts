@@ -284,7 +284,7 @@ it(
       'newer term',
       'step down',
     ] as const;
-    for (const steps of shortSequences(events, { maxLength: 5, maxPerLength: 64 }))
+    for (const steps of shortSequences(events, { maxLength: 5, maxPerLength: 200 }))
       for (const size of [3, 5]) {
         const election = electionAmong(size, 7);
         // The old replies are from the first of these elections, in term 8.

@@ -349,7 +349,7 @@ it(
     const describeState = ({ role, currentTerm, votedFor, leader }: Server) =>
       `a ${role} in term ${currentTerm} that has voted for ${votedFor ?? 'nobody'}${role === 'leader' ? '' : ` and follows ${leader ?? 'nobody'}`}`;
 
-    for (const steps of shortSequences(events, { maxLength: 3, maxPerLength: 20 }))
+    for (const steps of shortSequences(events, { maxLength: 3, maxPerLength: 40 }))
       for (const start of [follower, candidate, leader, {}, { leader: 'n3' }]) {
         const { server, timeOut, heartbeat, requestVote } = createServer({
           ...start,

@@ -287,7 +287,7 @@ it(
     );
     for (const steps of shortSequences([...replies, 'heartbeat', 'deposed'] as const, {
       maxLength: 3,
-      maxPerLength: 100,
+      maxPerLength: 200,
     })) {
       recordStep('n1 led term 2, when both followers had nextIndex 2');
       const { server, elect, timeOut, become, acknowledge, reject } = createLeader();

@@ -193,7 +193,7 @@ it(
   },
   () => {
     const writes = ['new term', 'own vote', 'vote', 'append', 'delete one', 'delete all'] as const;
-    for (const steps of shortSequences(writes, { maxLength: 4, maxPerLength: 36 })) {
+    for (const steps of shortSequences(writes, { maxLength: 4, maxPerLength: 100 })) {
       let term = 9;
       let votedFor: string | null = null;
       const log = logWithTerms(8, 9);

@@ -272,7 +272,7 @@ it(
     );
     for (const steps of shortSequences([...requests, 'salary' as const], {
       maxLength: 5,
-      maxPerLength: 49,
+      maxPerLength: 343,
     })) {
       const { sendNew, retry, sendDelayed, salary } = createBank(120, (number) => 10 * number);
       const highest = new Map<string, number>();

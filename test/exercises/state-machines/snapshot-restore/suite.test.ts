@@ -217,7 +217,7 @@ it(
     const payments = [pay(10, 'Ana', 100), pay(9, 'Ana', 0.01), pay(2, 'Ben', 2.5)];
     const choices = ['recover', 'restart', 'snapshot', ...payments] as const;
     const startProcess = () => reloadSolution({ newLedger, applyPayment, takeSnapshot, restore, recover });
-    for (const steps of shortSequences(choices, { maxLength: 4, maxPerLength: 36 })) {
+    for (const steps of shortSequences(choices, { maxLength: 4, maxPerLength: 72 })) {
       let code = startProcess();
       let ledger = code.newLedger();
       let snapshot = '';

@@ -201,7 +201,7 @@ it(
   () => {
     const fetches = ['b2', 'b3'].flatMap((name) => [0, 2].map((lag) => ({ name, lag })));
     const choices = [append(3), ...fetches, isrOf(), isrOf('b2'), isrOf('b3', 'b2')];
-    for (const steps of shortSequences(choices, { maxLength: 5, maxPerLength: 64 })) {
+    for (const steps of shortSequences(choices, { maxLength: 5, maxPerLength: 256 })) {
       let end = 3;
       const offsets = new Map<string, number>();
       const inputs = steps.map((step): Input => {

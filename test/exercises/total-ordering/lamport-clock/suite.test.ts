@@ -207,7 +207,7 @@ it(
   },
   () => {
     // A number is the time of a command that arrives.
-    for (const steps of shortSequences(['send', 1, 2, 3, 10] as const, { maxLength: 4, maxPerLength: 125 })) {
+    for (const steps of shortSequences(['send', 1, 2, 3, 10] as const, { maxLength: 4, maxPerLength: 625 })) {
       const { send, receive } = createBank();
       for (const [at, step] of steps.entries()) {
         const name = `deposit ${at + 1}`;
