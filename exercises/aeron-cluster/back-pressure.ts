@@ -1,6 +1,7 @@
 /**
  * Ana bids €120 and gets no response, because Ben's client has frozen and its
  * buffer is full. Fix this auction so that one client can't block the others.
+ * Treat `ADMIN_ACTION` like a full buffer.
  *
  * ```text
  * Ben bids 1,000 times   every offer returns BACK_PRESSURED

@@ -1,7 +1,9 @@
 /**
  * Payments are timing out, and nobody has been paged, because all three servers
  * are up. Design a better alert. Many rules pass, but none that uses only one
- * metric. The load is ten payments per second.
+ * metric. The load is ten payments per second. The disks start 50% full and
+ * stay below 55% in a harmless run, but when they're filling up, they gain
+ * about 1.6 percentage points per second.
  *
  * ```text
  * healthy:     slowest request 20 ms, fsync 5 ms, disks 50% full → false
