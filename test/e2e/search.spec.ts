@@ -106,3 +106,30 @@ test('Enter opens the first result, even if the index is still loading', async (
   release();
   await expect(page).toHaveURL(targetUrl);
 });
+
+test('a result opens in a new tab like any link, and the page keeps its query', async ({ page, context }) => {
+  await open(page, firstLesson);
+  const url = page.url();
+  await searchBox(page).fill(title);
+  const result = searchResults(page).first();
+  await expect(result).toContainText(title);
+  // On Linux, the middle button pastes the latest selection into the focused field.
+  await pressKeys(page, 'ControlOrMeta+a', 'ArrowRight');
+  for (const click of [
+    () => result.click({ modifiers: ['ControlOrMeta'] }),
+    () => result.click({ button: 'middle' }),
+  ]) {
+    const [tab] = await Promise.all([context.waitForEvent('page'), click()]);
+    await expect(tab).toHaveURL(targetUrl);
+    await tab.close();
+    await expect(page).toHaveURL(url);
+    await expect(searchBox(page)).toHaveValue(title);
+    await expect(result).toBeInViewport();
+  }
+
+  const loadedAt = await page.evaluate(() => performance.timeOrigin);
+  await result.click();
+  await expect(page.getByRole('heading', { level: 1 })).toHaveText(title);
+  await expect(searchBox(page)).toHaveValue('');
+  expect(await page.evaluate(() => performance.timeOrigin)).toBe(loadedAt);
+});

@@ -44,9 +44,10 @@ export default function SearchResults({
   const [activeIndex, setActiveIndex] = useState(0);
   const hits = (query && response.found?.hits) || [];
   const option = (index: number) => `${list}${index}`;
+  const urlOf = (hit: SearchHit) => baseUrl + hit.path.slice(1);
 
   function go(hit: SearchHit) {
-    history.push(baseUrl + hit.path.slice(1));
+    history.push(urlOf(hit));
     onLeave();
   }
 
@@ -94,19 +95,25 @@ export default function SearchResults({
         {statusMessage(query, response)}
       </p>
       {hits.length > 0 && (
-        <ul id={list} className={`clean-list ${styles.list}`} role="listbox" aria-label="Search results">
+        <div id={list} className={styles.list} role="listbox" aria-label="Search results">
           {hits.map((hit, index) => (
             // The focus stays in the search box, which points at the active option.
-            // oxlint-disable-next-line jsx-a11y/click-events-have-key-events
-            <li
+            <a
               key={hit.path}
+              href={urlOf(hit)}
+              tabIndex={-1}
               id={option(index)}
               className={styles.hit}
               role="option"
               aria-selected={index === activeIndex}
               onPointerMove={() => setActiveIndex(index)}
               onMouseDown={(event) => event.preventDefault()}
-              onClick={() => go(hit)}
+              onClick={(event) => {
+                // The browser opens a new tab or window.
+                if (event.ctrlKey || event.metaKey || event.shiftKey) return;
+                event.preventDefault();
+                go(hit);
+              }}
             >
               <span className={styles.title}>
                 {hit.path.includes('#exercise-') && <span className={styles.kind}>Exercise </span>}
@@ -125,9 +132,9 @@ export default function SearchResults({
               <span className={styles.excerpt}>
                 <Highlighted hit={hit} text={excerptAroundMatch(hit.text, hit.isMatch)} />
               </span>
-            </li>
+            </a>
           ))}
-        </ul>
+        </div>
       )}
     </div>
   );
