@@ -173,6 +173,20 @@ test('lines that are copied from History’s diff paste as code', async ({ page,
   await page.keyboard.press('ControlOrMeta+c');
   const copied = await page.evaluate(() => navigator.clipboard.readText());
   expect(copied.trim().split(/\r?\n/)).toEqual([...deleted, ...unchanged.slice(0, 3)]);
+
+  const first = (await diff.getByRole('cell', { name: 'function one' }).boundingBox())!;
+  const last = (await diff.getByRole('cell', { name: '}' }).boundingBox())!;
+  // Right of the sign, on it, and left of it.
+  for (const offset of [4, 12, 28]) {
+    await page.evaluate(() => getSelection()!.removeAllRanges());
+    await page.evaluate(() => navigator.clipboard.writeText('nothing'));
+    await page.mouse.move(first.x - offset, first.y + first.height / 2);
+    await page.mouse.down();
+    await page.mouse.move(last.x + 50, last.y + last.height / 2, { steps: 4 });
+    await page.mouse.up();
+    await page.keyboard.press('ControlOrMeta+c');
+    expect((await page.evaluate(() => navigator.clipboard.readText())).split(/\r?\n/)).toEqual(deleted);
+  }
 });
 
 test('a full storage is reported, offers a file, and recovers when there is space', async ({ page }) => {
@@ -320,7 +334,7 @@ test('a crash of the grader is an unfinished check, and the exercise stays solve
   await submit(page, solution);
   const result = page.getByRole('region', { name: 'Test result' });
   await expect(result).toContainText(/^The check didn’t finish\.The grader crashed during “/);
-  await expect(result).not.toContainText(/failed|new requirement/i);
+  await expect(result).not.toContainText(/failed|stricter/i);
   await page.reload();
   await expect(result).toContainText('Solved.');
 });
