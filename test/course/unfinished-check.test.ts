@@ -45,7 +45,7 @@ it.each([
   const output = result.scoreboard.replaceAll(/\s+/g, ' ');
   expect(output).toContain('solved earlier, check unfinished');
   expect(output).toContain(reason);
-  expect(output).not.toMatch(/failed|new requirement/i);
+  expect(output).not.toMatch(/failed|stricter/i);
   expect([result.code, record()]).toEqual([1, before]);
 
   const style = { good: String, bad: String, pending: String, quiet: String, strong: String };

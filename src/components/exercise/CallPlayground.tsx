@@ -12,12 +12,20 @@ interface CallPlaygroundProps {
   readonly exercise: ExercisePageData;
   /** The learner's code as of the last pause in typing. */
   readonly text: string;
+  /** Whether a failure is shown above. The example's result would then seem to describe the failing call. */
+  readonly isBelowFailure: boolean;
 }
 
 /** Lets the learner type a function call, and compares their solution's result with the reference's. */
-export default function CallPlayground({ exercise: { id, example = '' }, text }: CallPlaygroundProps) {
+export default function CallPlayground({
+  exercise: { id, example = '' },
+  text,
+  isBelowFailure,
+}: CallPlaygroundProps) {
   const [call, setCall] = useState(example);
   const [result, setResult] = useState<string>();
+  const [wasUsed, setWasUsed] = useState(false);
+  const message = isBelowFailure && !wasUsed ? 'Edit this field to run a call of your choice.' : result;
   useEffect(() => {
     const all = Promise.all([solutionsForSimulation(id, [], text), loadExercise(id)]);
     return startWhenReady(all, ([{ sources }, { reference }]) =>
@@ -30,7 +38,7 @@ export default function CallPlayground({ exercise: { id, example = '' }, text }:
     if (!input.current!.matches(':focus-within')) return;
     // The field comes last, so that it stays in view if both don't fit.
     for (const { current } of [output, input]) current!.scrollIntoView({ block: 'nearest' });
-  }, [result]);
+  }, [message]);
   return (
     <>
       <p ref={input} className={styles.try}>
@@ -38,11 +46,15 @@ export default function CallPlayground({ exercise: { id, example = '' }, text }:
         <Field
           aria-label="Function call to try"
           value={call}
-          onChange={({ target }) => setCall(target.value)}
+          onChange={({ target }) => {
+            setCall(target.value);
+            setWasUsed(true);
+          }}
+          onKeyDown={({ key }) => key === 'Enter' && setWasUsed(true)}
         />
       </p>
       <p ref={output} className={styles.whole}>
-        {result !== undefined && <TextWithCode text={result} />}
+        {message !== undefined && <TextWithCode text={message} />}
       </p>
     </>
   );

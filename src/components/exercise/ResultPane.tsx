@@ -61,7 +61,7 @@ export function ResultPane({ id, workspace, showsRun, sharedCodeSlot }: ResultPa
           !showsRun &&
           exercise.example !== undefined && (
             <Suspense fallback={null}>
-              <CallPlayground exercise={exercise} text={text} />
+              <CallPlayground exercise={exercise} text={text} isBelowFailure={feedback.status === 'failed'} />
             </Suspense>
           )
         }
@@ -107,7 +107,7 @@ function explainStatus({ exercise, solution, feedback, results }: Workspace): st
   if (verdict === graded.verdict && (graded.suite ?? exercise.suite) !== exercise.suite)
     return 'This result is from an earlier version of the tests.';
   if (graded.solvedBefore === 'earlier-suite')
-    return 'This solution passed an earlier version of the tests, so the exercise stays solved. The failing test is a new requirement.';
+    return 'This solution passed an earlier version of the tests, so the exercise stays solved. The current tests are stricter.';
   if (isSolved) {
     if (feedback.status !== 'failed') return undefined;
     return findLocalServer()

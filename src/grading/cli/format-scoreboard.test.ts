@@ -219,7 +219,7 @@ it('reports new test failures in a solution that stays solved', () => {
   const text = formatScoreboard([{ title: 'Raft', exercises }], style, { columns: 200 });
   expect(text).toContain('● raft-node                solved\n');
   expect(text).toMatch(
-    /so it stays solved\. .* a new requirement:\n +! Failed: Votes\.\n +The vote was lost\./,
+    /so it stays solved\. The current tests are stricter:\n +! Failed: Votes\.\n +The vote was lost\./,
   );
   expect(text).toContain('1 of 1 exercise solved.');
 });

@@ -190,7 +190,7 @@ function formatRow(row: Row, style: TerminalStyle, columns: number): string[] {
     ...(lesson && ['failed', 'in-progress'].includes(outcome) ? [style.quiet(`Lesson: ${lesson}`)] : []),
     ...fallbacks.map((fallback) => style.quiet(formatReferenceFallback(fallback))),
     ...formatInterruption(verdict),
-    ...(outcome === 'solved' ? newRequirements(verdict, style, isFull) : []),
+    ...(outcome === 'solved' ? formatStricterFailures(verdict, style, isFull) : []),
     ...(outcome === 'in-progress' ? formatTodos(tests, style, isFull) : []),
     ...(hasFailureToShow(verdict) ? formatProblems(row, style, columns - 6) : []),
     ...formatOtherOutput(row, style),
@@ -270,12 +270,12 @@ const formatInterruption = ({ interruption }: Verdict): string[] =>
   interruption ? [`The check didn’t finish. ${interruption}`] : [];
 
 /** What a stricter suite finds in a solution that keeps its solved mark. Empty if every test passes. */
-function newRequirements(verdict: Verdict, style: TerminalStyle, isFull = false): string[] {
+function formatStricterFailures(verdict: Verdict, style: TerminalStyle, isFull = false): string[] {
   const { failure } = verdict;
   const { open } = groupTestsForDisplay(verdict.tests);
   if (!failure && open.length === 0) return [];
   return [
-    'This solution passed an earlier version of the tests, so it stays solved. It doesn’t meet a new requirement:',
+    'This solution passed an earlier version of the tests, so it stays solved. The current tests are stricter:',
     ...(failure ? [`  ${describeError(failure)}`] : []),
     ...(isFull ? open : open.slice(0, 1)).flatMap(({ name, failure }) => {
       const { title, detail } = explainFailure(name, failure!);
@@ -373,7 +373,7 @@ export function formatFirstProblem(given: Verdict, style: TerminalStyle, columns
     return [...notes, ...(lines[0] === '' ? lines.slice(1) : lines)];
   }
   const lines =
-    verdict.outcome === 'solved' ? newRequirements(verdict, style) : formatTodos(verdict.tests, style);
+    verdict.outcome === 'solved' ? formatStricterFailures(verdict, style) : formatTodos(verdict.tests, style);
   return [...notes, ...lines];
 }
 
