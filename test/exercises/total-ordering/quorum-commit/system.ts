@@ -27,8 +27,12 @@ function countingWith(own: LearnerExports, onFallback: (name: string) => void): 
   return {
     newLeader,
     append: (leader, count) => track(leader, append(leader, count), ['onAppend', leader.end + count]),
-    acknowledge: (leader, from, position) =>
-      track(leader, acknowledge(leader, from, position), ['onAck', from, position]),
+    acknowledge(leader, from, position) {
+      const after = acknowledge(leader, from, position);
+      // A follower with an empty log responds to heartbeats too, but in the task, a position is an entry.
+      if (position === 0) return { ...after, commit: leader.commit };
+      return track(leader, after, ['onAck', from, position]);
+    },
   };
 }
 
